@@ -1,5 +1,6 @@
 package io.clusterjar.lua;
 
+import io.clusterjar.testing.OptionalProgram;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 class LuaLikeReferenceTest {
     @Test
     void shouldPrintWhatTheReferencePrintsWhenProgramsAreRandom() {
+        OptionalProgram.LUA.require(); // the duel calls it on another thread, which cannot skip the test
         ProgramDuel duel = new ProgramDuel(new ReferenceLua(), LuaProgram.runner(ReferenceLua.CALLERS));
         new ProgramFuzz(duel, false).run(2_000);
     }

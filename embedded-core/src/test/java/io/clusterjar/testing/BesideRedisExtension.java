@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterClassTemplateInvocationCallback;
 import org.junit.jupiter.api.extension.ClassTemplateInvocationContext;
 import org.junit.jupiter.api.extension.ClassTemplateInvocationContextProvider;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs a class that is {@link BesideRedis} once beside each of its servers. */
@@ -52,7 +52,7 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
 
     /** Starts the server, and the node that is compared with it, when they are first asked for. */
     private static final class Server
-            implements ExecutionCondition, ParameterResolver, AfterClassTemplateInvocationCallback {
+            implements TestInstancePreConstructCallback, ParameterResolver, AfterClassTemplateInvocationCallback {
         private final RealServer server;
         private final String options;
         private @Nullable RealRedis redis;
@@ -63,11 +63,13 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
             this.options = options;
         }
 
+        /**
+         * Skips the test if the server is missing. JUnit evaluates conditions only after it has resolved the
+         * constructor's parameters, and reports an assumption that fails there as an error.
+         */
         @Override
-        public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            return server.isSkipped()
-                    ? ConditionEvaluationResult.disabled(server.missing())
-                    : ConditionEvaluationResult.enabled("beside " + server);
+        public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
+            RealRedis.require(server);
         }
 
         @Override

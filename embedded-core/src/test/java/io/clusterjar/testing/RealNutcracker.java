@@ -1,6 +1,5 @@
 package io.clusterjar.testing;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -11,11 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A real twemproxy on free ports of the loopback. Where the binary is missing the test is skipped, and says so, or fails
@@ -43,7 +40,7 @@ public final class RealNutcracker implements AutoCloseable {
      * @param pools each the directives of a pool but for {@code listen}, as lines of YAML
      */
     public static RealNutcracker start(List<String> pools) {
-        Path binary = require();
+        Path binary = OptionalProgram.NUTCRACKER.require();
         for (int attempt = 1; ; attempt++) {
             try {
                 return start(binary, pools);
@@ -90,20 +87,6 @@ public final class RealNutcracker implements AutoCloseable {
         RealNutcracker nutcracker = new RealNutcracker(process, directory, ports, statsPort);
         nutcracker.awaitDoors(pools.size());
         return nutcracker;
-    }
-
-    private static Path require() {
-        String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
-        Optional<Path> binary = Stream.of(path.split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "nutcracker"))
-                .filter(Files::isExecutable)
-                .findFirst();
-        String missing = "skipped: nutcracker is not here, nothing to compare with";
-        if (binary.isEmpty() && RealServer.required()) {
-            throw new AssertionError(missing);
-        }
-        Assumptions.assumeTrue(binary.isPresent(), missing);
-        return binary.orElseThrow();
     }
 
     /** Ports that were free a moment ago, all different. */

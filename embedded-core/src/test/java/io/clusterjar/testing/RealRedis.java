@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A real server on a free port of the loopback interface, in a directory of its own and without
@@ -75,8 +74,7 @@ public final class RealRedis implements AutoCloseable {
 
     /** The binary of a server; without one the test is skipped, or fails where servers are required. */
     public static Path require(RealServer server) {
-        Assumptions.assumeFalse(server.isSkipped(), server.missing());
-        return server.binary().orElseThrow(() -> new AssertionError(server.missing()));
+        return OptionalProgram.require(server.toString(), server.binary());
     }
 
     private static RealRedis tryStart(RealServer server, Path binary, String... options) throws IOException {

@@ -1,75 +1,46 @@
 package io.clusterjar.testing;
 
-import java.io.File;
-import java.nio.file.Files;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * The real servers that tests ask. The first says what the right answer is; the others are those that users have, with
- * which a node has to get on.
+ * The real servers that tests compare with. Redis 7.2 defines the expected behaviour; the others test interoperability.
  *
- * <p>7.0 is the one on the {@code PATH}; {@code .ci/real-servers} lays the others beside it. A test beside a server that
- * is missing is skipped, visibly. With {@code CLUSTERJAR_TEST_SERVERS=required} in the environment it fails, unless the
- * server is 7.2, which not every machine can get.
+ * <p>{@code .ci/install-programs} installs them. {@link OptionalProgram} describes what happens when one is missing.
  */
 public enum RealServer {
-    /** What we are. */
-    REDIS_7_2("redis-server 7.2", "redis-server-7.2", true),
-    /** What Debian 12 brings: the release before ours. */
-    REDIS_7_0("redis-server 7.0", "redis-server", false),
-    /** The release after ours but one. */
-    REDIS_8_0("redis-server 8.0", "redis-server", true),
-    /** Began as 7.2.4. */
-    VALKEY_8_1("valkey-server 8.1", "valkey-server", true);
-
-    private static final String DIRECTORY = "CLUSTERJAR_REAL_SERVERS";
-    private static final boolean REQUIRED = "required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"));
+    REDIS_7_2("redis-server 7.2", OptionalProgram.installed("redis-server-7.2")),
+    /** Debian 12's package. Any other version on the {@code PATH} counts as missing. */
+    REDIS_7_0("redis-server 7.0", OptionalProgram.onPath("redis-server").filter(path -> hasVersion(path, "7.0"))),
+    REDIS_8_0("redis-server 8.0", OptionalProgram.installed("redis-server")),
+    VALKEY_8_1("valkey-server 8.1", OptionalProgram.installed("valkey-server"));
 
     private final String title;
-    private final String binary;
-    private final boolean beside;
+    private final Optional<Path> binary;
 
-    RealServer(String title, String binary, boolean beside) {
+    RealServer(String title, Optional<Path> binary) {
         this.title = title;
         this.binary = binary;
-        this.beside = beside;
     }
 
-    /** Whether what is missing is a failure rather than a reason to skip. */
-    static boolean required() {
-        return REQUIRED;
+    private static boolean hasVersion(Path binary, String version) {
+        try {
+            Process process = new ProcessBuilder(binary.toString(), "--version")
+                    .redirectErrorStream(true)
+                    .start();
+            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                    .contains(" v=" + version + ".");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /** Whether its tests are skipped: it is not here, and need not be. */
-    boolean isSkipped() {
-        return binary().isEmpty() && (!REQUIRED || this == REDIS_7_2);
-    }
-
-    /** Its binary, if it is there. */
+    /** Returns the executable, if it is installed. */
     public Optional<Path> binary() {
-        Stream<Path> folders = beside
-                ? Stream.of(besides())
-                : Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                        .map(Path::of);
-        return folders.map(folder -> folder.resolve(binary))
-                .filter(Files::isExecutable)
-                .findFirst();
-    }
-
-    private static Path besides() {
-        String directory = System.getenv(DIRECTORY);
-        Path root = directory == null
-                ? Path.of(System.getProperty("user.home"), ".cache", "clusterjar", "real-servers")
-                : Path.of(directory);
-        return root.resolve("bin");
-    }
-
-    /** Why a test beside it is skipped. */
-    String missing() {
-        return "skipped: " + title + " is not here, nothing to compare with"
-                + (beside ? " (.ci/real-servers lays it beside)" : "");
+        return binary;
     }
 
     @Override

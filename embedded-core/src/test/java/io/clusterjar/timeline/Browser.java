@@ -1,21 +1,18 @@
 package io.clusterjar.timeline;
 
+import io.clusterjar.testing.OptionalProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /** A real browser without a screen: what a page has become once its scripts ran. */
 final class Browser {
-    private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome", "chrome");
     private static final long PATIENCE_SECONDS = 120;
 
     private final Path executable;
@@ -28,13 +25,7 @@ final class Browser {
 
     /** The browser of this machine; without one the test is skipped. */
     static Browser orSkip(Path directory) {
-        Optional<Path> found = NAMES.stream()
-                .flatMap(name -> Stream.of(String.valueOf(System.getenv("PATH")).split(java.io.File.pathSeparator))
-                        .map(place -> Path.of(place, name)))
-                .filter(Files::isExecutable)
-                .findFirst();
-        Assumptions.assumeTrue(found.isPresent(), "no chromium on the PATH: the page is not looked at in a browser");
-        return new Browser(found.get(), directory);
+        return new Browser(OptionalProgram.BROWSER.require(), directory);
     }
 
     /**

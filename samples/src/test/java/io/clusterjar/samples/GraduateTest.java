@@ -19,7 +19,7 @@ class GraduateTest {
     @Test
     void shouldLoseNothingWhenTheClusterMovesOntoRealServers() {
         if (!"required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
-            Assumptions.assumeTrue(isInstalled(), "skipped: redis-server is not here");
+            Assumptions.assumeTrue(isInstalled(), "redis-server is not installed");
         }
         Printed printed = new Printed();
 

@@ -3,6 +3,7 @@ package io.clusterjar.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -133,12 +134,12 @@ class TutorialTest {
     }
 
     private static void requireTool() {
-        boolean there = Stream.of(System.getenv("PATH").split(":"))
+        boolean there = Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(place -> Files.isExecutable(Path.of(place, "redis-cli")));
         if (!there && "required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
-            throw new AssertionError("redis-cli is not here");
+            throw new AssertionError("redis-cli is not installed");
         }
-        Assumptions.assumeTrue(there, "skipped: redis-cli is not here");
+        Assumptions.assumeTrue(there, "redis-cli is not installed");
     }
 
     private static void await(String what, BooleanSupplier condition) {

@@ -1,10 +1,10 @@
 package io.clusterjar.lua.compiler;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaString;
+import io.clusterjar.testing.OptionalProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -147,8 +147,7 @@ class CompilerLikeLuacTest {
     }
 
     private void compare(String source) throws IOException, InterruptedException {
-        Path luac = Luac.find();
-        assumeTrue(luac != null, "luac5.1 is not installed");
+        Path luac = OptionalProgram.LUAC.require();
         byte[] bytes = source.getBytes(StandardCharsets.UTF_8);
         String expected = text(Luac.compile(luac, directory, bytes));
         assertThat(text(ours(bytes)))

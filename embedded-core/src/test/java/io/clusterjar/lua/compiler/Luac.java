@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The reference compiler, where it is installed ({@code luac5.1}), and what it makes of a source. */
@@ -21,15 +20,6 @@ final class Luac {
 
     private Luac(byte[] dump) {
         in = ByteBuffer.wrap(dump).order(ByteOrder.LITTLE_ENDIAN).position(HEADER_BYTES);
-    }
-
-    /** Where it is; null when it is not installed. */
-    static @Nullable Path find() {
-        return Stream.of(System.getenv("PATH").split(":", -1))
-                .flatMap(directory -> Stream.of("luac5.1", "luac-5.1").map(Path.of(directory)::resolve))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .orElse(null);
     }
 
     /** Compiles a source, or says what is wrong with it. */

@@ -1,14 +1,12 @@
 package io.clusterjar.lua.library;
 
 import io.clusterjar.base.Bytes;
-import java.io.File;
+import io.clusterjar.testing.OptionalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /** The real {@code lua5.1} on the {@code PATH}: says what the right answer is. Without one a test is skipped. */
 public final class RealLua {
@@ -85,7 +83,7 @@ public final class RealLua {
 
     /** What {@code program.lua} prints, which may read the file that is its argument. One without an end is killed. */
     public static byte[] run(byte[] source, byte[] argument) {
-        String lua = require();
+        String lua = OptionalProgram.LUA.require().toString();
         try {
             Path directory = Files.createTempDirectory("real-lua");
             Path program = Files.write(directory.resolve("program.lua"), source);
@@ -107,18 +105,5 @@ public final class RealLua {
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }
-    }
-
-    private static String require() {
-        Path lua = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "lua5.1"))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .orElse(null);
-        if (lua == null && "required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
-            throw new AssertionError("lua5.1 is not on the PATH");
-        }
-        Assumptions.assumeTrue(lua != null, "skipped: lua5.1 is not on the PATH, nothing to compare with");
-        return String.valueOf(lua);
     }
 }

@@ -28,7 +28,11 @@ final class RedisProcess implements AutoCloseable {
         this.port = port;
     }
 
+    /** Returns true if a server is installed, or must be: then {@link #start} fails without one. */
     static boolean available() {
+        if ("required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
+            return true;
+        }
         String path = System.getenv().getOrDefault("PATH", "");
         return Stream.of(path.split(File.pathSeparator))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, "redis-server")));
