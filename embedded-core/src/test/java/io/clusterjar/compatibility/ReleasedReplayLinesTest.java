@@ -1,0 +1,47 @@
+package io.clusterjar.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.simulation.ReplayLine;
+import io.clusterjar.simulation.SeedResult;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Replay lines that a release printed still parse, select the same faults and produce the same run. */
+class ReleasedReplayLinesTest {
+    static List<String> releasedLines() {
+        return Baseline.lines("replay-lines.txt");
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasedLines")
+    void shouldReproduceTheRunWhenAReleasedLineIsReplayed(String line) {
+        ReplayScenario scenario = ReplayScenario.valueOf(line.substring(0, line.indexOf(' ')));
+        ReplayLine released = ReplayLine.parse(line);
+
+        SeedResult result = scenario.simulation().replay(line);
+
+        assertThat(scenario + " " + released).isEqualTo(line);
+        assertThat(result.plan().hash()).isEqualTo(released.planHash());
+        String releasedTrace = HexFormat.of().toHexDigits(released.trace());
+        String trace = HexFormat.of().toHexDigits(result.traceHash());
+        assertThat(trace)
+                .as(
+                        "The nodes received other bytes than in the release. Restore the order of messages and random"
+                                + " draws. Only if a bug fix requires the change, put \"%s %s <reason>\" into"
+                                + " changed-traces.txt",
+                        releasedTrace, trace)
+                .isEqualTo(expectedTrace(releasedTrace));
+    }
+
+    private static String expectedTrace(String releasedTrace) {
+        return Baseline.lines("changed-traces.txt").stream()
+                .map(line -> line.split(" ", 3))
+                .filter(fields -> fields.length == 3 && fields[0].equals(releasedTrace))
+                .map(fields -> fields[1])
+                .findFirst()
+                .orElse(releasedTrace);
+    }
+}
