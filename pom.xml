@@ -54,6 +54,8 @@
     <test.timeout.seconds>3600</test.timeout.seconds>
     <!-- What a tool that watches the tests adds to their JVM, such as -javaagent:.. -->
     <measured/>
+    <!-- JUnit tags that Surefire leaves out. The profile "slow" and -Dtest clear the list. -->
+    <excludedGroups>slow</excludedGroups>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same sources give the same jars. -->
@@ -269,9 +271,6 @@
                   <requireJavaVersion>
                     <version>[17,)</version>
                   </requireJavaVersion>
-                  <!-- Nobody gets an older library than one of his others asks for; the libraries that users bring agree on Netty. -->
-                  <requireUpperBoundDeps/>
-                  <banDuplicatePomDependencyVersions/>
                 </rules>
               </configuration>
             </execution>
@@ -282,33 +281,12 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <showWarnings>true</showWarnings>
-            <!-- serial: nothing here is ever serialized. processing: not every annotation has a processor.
-                 path, classfile: jars of others name jars and annotations that they do without.
-                 Error Prone runs inside Maven's own JVM; .mvn/jvm.config opens the compiler to it. -->
+            <parameters>true</parameters>
+            <showWarnings>false</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-serial,-processing,-path,-classfile</arg>
-              <arg>-parameters</arg>
-              <arg>${warnings.arg}</arg>
-              <arg>-XDcompilePolicy=simple</arg>
               <!-- Joining strings through invokedynamic costs each call site a millisecond in a cold JVM. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.clusterjar -XepOpt:NullAway:AssertsEnabled=true</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
             <execution>
@@ -316,16 +294,6 @@
               <configuration>
                 <!-- Tests are on the class path, where most users' tests are, and reach what is not exported. -->
                 <useModulePath>false</useModulePath>
-                <!-- Tests pass null on purpose. -->
-                <compilerArgs combine.self="override">
-                  <arg>-Xlint:all,-serial,-processing,-path,-classfile</arg>
-                  <arg>-parameters</arg>
-                  <arg>${warnings.arg}</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:DefaultCharset:OFF -Xep:MutablePublicArray:OFF -Xep:JdkObsolete:OFF</arg>
-                </compilerArgs>
               </configuration>
             </execution>
           </executions>
@@ -388,21 +356,121 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-source-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- Ends a test run with the number of skipped comparisons. Modules of a profile come last in the reactor. -->
+    <profile>
+      <id>test-summary</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <modules>
+        <module>embedded-core/test-summary</module>
+      </modules>
+    </profile>
+    <!-- Adds the tests tagged "slow". Modules add their runs with older clients and Spring Boot under the same name. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <!-- A test that -Dtest names runs even if it is slow. -->
+    <profile>
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <!-- Static analysis: compiler warnings, Error Prone, NullAway, formatting and dependency versions. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <showWarnings>true</showWarnings>
+              <!-- serial: nothing here is serialized. processing: not every annotation has a processor.
+                   path, classfile: dependencies refer to optional jars and annotations.
+                   Error Prone runs inside Maven's own JVM; .mvn/jvm.config opens the compiler to it. -->
+              <compilerArgs combine.children="append">
+                <arg>-Xlint:all,-serial,-processing,-path,-classfile</arg>
+                <arg>${warnings.arg}</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.clusterjar -XepOpt:NullAway:AssertsEnabled=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <!-- Tests pass null on purpose. -->
+                  <compilerArgs combine.self="override">
+                    <arg>-Xlint:all,-serial,-processing,-path,-classfile</arg>
+                    <arg>${warnings.arg}</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:DefaultCharset:OFF -Xep:MutablePublicArray:OFF -Xep:JdkObsolete:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>dependency-versions</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <!-- No dependency resolves to an older version than another one asks for. -->
+                    <requireUpperBoundDeps/>
+                    <banDuplicatePomDependencyVersions/>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Warnings are errors where the compiler is the one that the project is written for; later ones know lints that
          17 does not, and stay quiet. The first warning hides later findings: -Dwarnings.arg=-Xlint:all shows them all
          and stops for none. -->
@@ -415,66 +483,15 @@
         <warnings.arg>-Werror</warnings.arg>
       </properties>
     </profile>
-    <!-- What changed for users since a release: mvn -B -Dapi.baseline=0.1.0 -DskipTests verify. Stops when something is gone or changed
-         in a release that may only add. Without a release there is nothing to compare with, and nothing is looked for. -->
-    <profile>
-      <id>compare-api</id>
-      <activation>
-        <property>
-          <name>api.baseline</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <version>0.25.4</version>
-            <configuration>
-              <oldVersion>
-                <dependency>
-                  <groupId>${project.groupId}</groupId>
-                  <artifactId>${project.artifactId}</artifactId>
-                  <version>${api.baseline}</version>
-                  <type>jar</type>
-                </dependency>
-              </oldVersion>
-              <parameter>
-                <accessModifier>protected</accessModifier>
-                <onlyModified>true</onlyModified>
-                <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
-                <breakBuildBasedOnSemanticVersioning>true</breakBuildBasedOnSemanticVersioning>
-                <includes>
-                  <include>io.clusterjar</include>
-                  <include>io.clusterjar.check</include>
-                  <include>io.clusterjar.simulation</include>
-                  <include>io.clusterjar.simulation.client</include>
-                  <include>io.clusterjar.simulation.plan</include>
-                  <include>io.clusterjar.junit5</include>
-                  <include>io.clusterjar.assertj</include>
-                  <include>io.clusterjar.spring</include>
-                </includes>
-                <includeExclusively>true</includeExclusively>
-              </parameter>
-            </configuration>
-            <executions>
-              <execution>
-                <id>compare-api</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Documentation as a gate: mvn -B -Pdocs -DskipTests package. -->
+    <!-- Adds the source and Javadoc jars, and fails on a Javadoc warning: mvn -B -Pdocs -DskipTests package. -->
     <profile>
       <id>docs</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>

@@ -120,14 +120,9 @@
   </build>
 
   <profiles>
-    <!-- The same compiled tests once more, with older clients; not when somebody asks for single tests by -Dtest. -->
+    <!-- The same compiled tests once more, with older clients. -->
     <profile>
-      <id>older-clients</id>
-      <activation>
-        <property>
-          <name>!test</name>
-        </property>
-      </activation>
+      <id>slow</id>
       <build>
         <plugins>
           <plugin>

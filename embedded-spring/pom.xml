@@ -147,14 +147,9 @@
   </build>
 
   <profiles>
-    <!-- The same compiled tests once more, with the older Spring Boot; not when somebody asks for single tests by -Dtest. -->
+    <!-- The same compiled tests once more, with the older Spring Boot. -->
     <profile>
-      <id>older-boot</id>
-      <activation>
-        <property>
-          <name>!test</name>
-        </property>
-      </activation>
+      <id>slow</id>
       <build>
         <plugins>
           <plugin>

@@ -81,12 +81,9 @@
   </build>
 
   <profiles>
-    <!-- One test is in Kotlin. Its compiler takes some seconds, which one JDK is worth. -->
+    <!-- Adds the Kotlin test, whose compiler is slow to start, and a second run with the older Spring Boot. -->
     <profile>
-      <id>kotlin</id>
-      <activation>
-        <jdk>[17,18)</jdk>
-      </activation>
+      <id>slow</id>
       <dependencies>
         <dependency>
           <groupId>org.jetbrains.kotlin</groupId>
@@ -119,19 +116,6 @@
               </execution>
             </executions>
           </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- The same compiled service and tests once more, with the older Spring Boot; not when somebody asks for single tests by -Dtest. -->
-    <profile>
-      <id>older-boot</id>
-      <activation>
-        <property>
-          <name>!test</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>

@@ -1,0 +1,47 @@
+package io.clusterjar.testsummary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SkippedComparisonsTest {
+    private static final Instant BUILD_START = Instant.parse("2026-01-01T12:00:00Z");
+
+    @TempDir
+    Path root;
+
+    @Test
+    void shouldCountMissingProgramsWhenSeveralModulesSkipTests() throws IOException {
+        report("core", BUILD_START, "redis-server 7.2 is not installed", "lua5.1 is not installed");
+        report("core/server", BUILD_START, "redis-server 7.2 is not installed", "this machine has no ::1");
+
+        assertThat(SkippedComparisons.summary(root, BUILD_START))
+                .contains("Skipped 3 comparisons with real programs (not installed: lua5.1, redis-server 7.2)."
+                        + " To enable them, run .ci/install-programs");
+    }
+
+    @Test
+    void shouldPrintNothingWhenOnlyAnEarlierBuildSkippedTests() throws IOException {
+        report("core", BUILD_START.minusSeconds(1), "lua5.1 is not installed");
+
+        assertThat(SkippedComparisons.summary(root, BUILD_START)).isEmpty();
+    }
+
+    private void report(String module, Instant written, String... reasons) throws IOException {
+        StringBuilder xml = new StringBuilder();
+        for (String reason : reasons) {
+            xml.append("<testcase><skipped type=\"org.opentest4j.TestAbortedException\"><![CDATA[")
+                    .append("org.opentest4j.TestAbortedException: Assumption failed: ")
+                    .append(reason)
+                    .append("\n]]></skipped></testcase>\n");
+        }
+        Path directory = Files.createDirectories(root.resolve(module).resolve("target/surefire-reports"));
+        Files.setLastModifiedTime(Files.writeString(directory.resolve("TEST-A.xml"), xml), FileTime.from(written));
+    }
+}
