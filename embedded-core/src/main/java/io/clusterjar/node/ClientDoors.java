@@ -173,7 +173,8 @@ public final class ClientDoors {
         /** Opens the first doors of the node, and says which port they have. */
         Address begin(Address at) {
             List<Interface> interfaces = Interface.of(config);
-            Net.Listener first = listen(new Address(interfaces.get(0).host(), at.port()));
+            Net.Listener first =
+                    listenAsConfigured(new Address(interfaces.get(0).host(), at.port()));
             open.put(first.address(), first);
             port = first.address().port();
             config.set(portKey, port);
@@ -185,14 +186,31 @@ public final class ClientDoors {
             return net.listen(transport == Transport.TLS ? Door.ofTlsClients(at) : Door.ofClients(at), acceptor);
         }
 
+        /**
+         * Java cannot restrict an IPv6 socket to IPv6, so the two wildcards cannot share a port. If {@code bind} names
+         * both, one socket on the IPv6 wildcard serves both protocols.
+         */
+        private Net.Listener listenAsConfigured(Address at) {
+            if (at.host().equals(ALL_IPV4)
+                    && Interface.of(config).stream()
+                            .anyMatch(other -> other.host().equals(ALL_IPV6))) {
+                try {
+                    return listen(new Address(ALL_IPV6, at.port()));
+                } catch (UncheckedIOException e) {
+                    return listen(at); // this machine has no IPv6, or the port is taken and this fails as well
+                }
+            }
+            return listen(at);
+        }
+
         void open(Interface at) {
             port = config.integer(portKey);
-            Address here = new Address(at.host(), port);
-            if (at.isAll() && open.containsKey(new Address(at.host().equals(ALL_IPV4) ? ALL_IPV6 : ALL_IPV4, port))) {
-                return; // a socket that listens at all addresses hears both protocols
+            if (at.isAll() && open.keySet().stream().anyMatch(Address::isEverywhere)) {
+                return; // the first wildcard has covered both
             }
             try {
-                open.put(here, listen(here));
+                Net.Listener listener = listenAsConfigured(new Address(at.host(), port));
+                open.put(listener.address(), listener);
             } catch (UncheckedIOException e) {
                 if (!at.optional()) {
                     throw e;

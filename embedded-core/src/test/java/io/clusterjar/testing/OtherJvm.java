@@ -29,14 +29,19 @@ public final class OtherJvm {
     public static Process start(
             Map<String, String> environment, String javaHome, List<String> options, Class<?> main, String... arguments)
             throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command(javaHome, options, main, arguments));
+        builder.environment().putAll(environment);
+        return builder.redirectErrorStream(true).start();
+    }
+
+    /** Returns the command line that runs {@code main} with the class path of this JVM. */
+    public static List<String> command(String javaHome, List<String> options, Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(javaHome, "bin", "java").toString());
         command.addAll(options);
         command.addAll(List.of("-cp", classPath(main.getClassLoader()), main.getName()));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().putAll(environment);
-        return builder.start();
+        return command;
     }
 
     /** A runner may have a loader of its own for what it tests. */

@@ -21,6 +21,8 @@ public final class Poller {
     public static final int READ_BUFFER_BYTES = 64 * 1024;
 
     private final Memory memory;
+    private final TcpPlatform platform;
+    private final DescriptorReserve descriptors;
     private final Selector selector;
     private final ByteBuffer readBuffer = ByteBuffer.allocateDirect(READ_BUFFER_BYTES);
     private final ByteBuffer writeBuffer = ByteBuffer.allocateDirect(READ_BUFFER_BYTES);
@@ -36,8 +38,15 @@ public final class Poller {
 
     /** Opens the selector; {@code memory} is what its sockets live in. */
     public Poller(Memory memory) {
+        this(memory, TcpPlatform.SYSTEM);
+    }
+
+    /** Opens the selector for sockets that follow the rules of {@code platform}. */
+    public Poller(Memory memory, TcpPlatform platform) {
         this.memory = memory;
+        this.platform = platform;
         try {
+            descriptors = new DescriptorReserve();
             selector = Selector.open();
         } catch (IOException e) {
             throw new UncheckedIOException("no selector: " + e.getMessage(), e);
@@ -125,6 +134,7 @@ public final class Poller {
                 key.channel().close();
             }
             selector.close();
+            descriptors.release();
         } catch (IOException e) {
             throw new UncheckedIOException("close of the selector: " + e.getMessage(), e);
         }
@@ -154,6 +164,15 @@ public final class Poller {
     /** What its sockets live in. */
     public Memory memory() {
         return memory;
+    }
+
+    /** Returns the operating system's TCP rules. */
+    public TcpPlatform platform() {
+        return platform;
+    }
+
+    DescriptorReserve descriptors() {
+        return descriptors;
     }
 
     ByteBuffer readBuffer() {

@@ -4,28 +4,32 @@ import io.clusterjar.net.Address;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A port of a machine that cannot be reached: who wants to connect gets no answer. A socket listens there whose queue
- * is as short as can be, and full of connections that were closed at once; what comes to a full queue a kernel throws
- * away, as Linux and macOS do. Windows refuses it.
+ * A port of an unreachable machine: connection attempts get no answer. It is a listener with a minimal backlog that is
+ * kept full. Linux and macOS drop further attempts; Windows refuses them.
  */
 public final class SilentPort implements AutoCloseable {
     private static final int QUEUE = 1;
     /** A system may take a few more than it was told. */
     private static final int MAX_FILLERS = 16;
 
+    /** More than any system admits to a backlog of {@link #QUEUE}. */
+    private static final int OPEN_FILLERS = 4;
+
     private final ServerSocketChannel channel;
     private final List<SocketChannel> waiting;
 
     private SilentPort(ServerSocketChannel channel, List<SocketChannel> waiting) {
         this.channel = channel;
-        this.waiting = waiting;
+        this.waiting = new ArrayList<>(waiting);
     }
 
     /**
@@ -34,10 +38,16 @@ public final class SilentPort implements AutoCloseable {
      * @param waiting connections from before that will hear nothing more either; they are closed with this
      * @throws UncheckedIOException when it cannot be had
      */
-    public static SilentPort open(Address at, List<SocketChannel> waiting) {
+    public static SilentPort open(Address at, List<SocketChannel> waiting, TcpPlatform platform) {
         SilentPort port = new SilentPort(TcpDoor.bind(at.host(), at.port(), QUEUE), waiting);
         try {
-            port.fill();
+            // Not every system can connect to a wildcard address.
+            SocketAddress target = new InetSocketAddress(at.nearby().host(), at.port());
+            if (platform.keepsResetConnectionsInBacklog()) {
+                port.fill(target);
+            } else {
+                port.fillWithOpenConnections(target);
+            }
             return port;
         } catch (IOException e) {
             port.close();
@@ -45,8 +55,22 @@ public final class SilentPort implements AutoCloseable {
         }
     }
 
-    private void fill() throws IOException {
-        SocketAddress here = channel.getLocalAddress();
+    /** Keeps the fillers open until {@link #close}, and does not wait for their handshakes. */
+    private void fillWithOpenConnections(SocketAddress target) throws IOException {
+        for (int i = 0; i < OPEN_FILLERS; i++) {
+            SocketChannel filler = SocketChannel.open();
+            waiting.add(filler);
+            filler.configureBlocking(false);
+            try {
+                filler.connect(target);
+            } catch (ConnectException e) {
+                return; // the backlog is full, and this system refuses further attempts
+            }
+        }
+    }
+
+    /** Resets each filler at once, so that a silent port costs only one file descriptor. */
+    private void fill(SocketAddress here) throws IOException {
         for (int i = 0; i < MAX_FILLERS; i++) {
             try (SocketChannel filler = SocketChannel.open()) {
                 filler.configureBlocking(false);
@@ -59,6 +83,11 @@ public final class SilentPort implements AutoCloseable {
                 return; // a system that refuses what it has no room for
             }
         }
+    }
+
+    /** Returns the listener whose backlog is full. */
+    ServerSocketChannel listener() {
+        return channel;
     }
 
     /** Gives the port back. */

@@ -60,7 +60,9 @@ public final class TcpConnection implements Poller.Channel {
         this.connecting = connecting;
         this.listener = listener;
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        this.key = poller.register(channel, connecting ? SelectionKey.OP_CONNECT : SelectionKey.OP_READ, this);
+        // A connect that completed at once never becomes ready for OP_CONNECT, but its socket is writable.
+        int connectOperation = channel.isConnected() ? SelectionKey.OP_WRITE : SelectionKey.OP_CONNECT;
+        this.key = poller.register(channel, connecting ? connectOperation : SelectionKey.OP_READ, this);
     }
 
     /** Takes over a connection that was accepted. */
@@ -74,11 +76,16 @@ public final class TcpConnection implements Poller.Channel {
         try {
             channel.configureBlocking(false);
             channel.connect(to);
-            return new TcpConnection(poller, channel, true, listener);
+            return outgoing(poller, channel, listener);
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
         }
+    }
+
+    /** Takes over an outgoing channel whose connect is pending or already complete. */
+    static TcpConnection outgoing(Poller poller, SocketChannel channel, Listener listener) throws IOException {
+        return new TcpConnection(poller, channel, true, listener);
     }
 
     /**

@@ -6,13 +6,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProtocolFamily;
+import java.net.StandardProtocolFamily;
 import java.nio.channels.Channel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ public final class TcpDoor implements Poller.Channel {
     private static final int MAX_ACCEPTS_PER_TURN = 1000;
 
     private final ServerSocketChannel channel;
+    private final DescriptorReserve descriptors;
     private final SelectionKey key;
     private final Guest guest;
 
@@ -42,6 +45,7 @@ public final class TcpDoor implements Poller.Channel {
     private TcpDoor(Poller poller, ServerSocketChannel channel, Guest guest) throws IOException {
         this.channel = channel;
         this.guest = guest;
+        this.descriptors = poller.descriptors();
         this.key = poller.register(channel, SelectionKey.OP_ACCEPT, this);
     }
 
@@ -57,14 +61,23 @@ public final class TcpDoor implements Poller.Channel {
     static ServerSocketChannel bind(String host, int port, int backlog) {
         ServerSocketChannel channel = null;
         try {
-            channel = ServerSocketChannel.open();
-            channel.bind(new InetSocketAddress(InetAddress.getByName(host), port), backlog);
+            InetAddress address = InetAddress.getByName(host);
+            channel = ServerSocketChannel.open(familyOf(address));
+            channel.bind(new InetSocketAddress(address, port), backlog);
             return channel;
-        } catch (UnsupportedAddressTypeException e) { // by IPv6 on a machine that has none
+        } catch (UnsupportedOperationException e) { // by IPv6 on a machine that has none
             throw cannotListen(host, port, channel, new IOException("Address family not supported", e));
         } catch (IOException e) {
             throw cannotListen(host, port, channel, e);
         }
+    }
+
+    /**
+     * Returns the protocol family of a socket to be bound to {@code address}. Java's default is an IPv6 socket, which
+     * turns 0.0.0.0 into the wildcard of both protocols.
+     */
+    public static ProtocolFamily familyOf(InetAddress address) {
+        return address instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6;
     }
 
     private static UncheckedIOException cannotListen(
@@ -101,7 +114,7 @@ public final class TcpDoor implements Poller.Channel {
                 waiting.add(next);
             }
         } catch (IOException e) {
-            guest.onTrouble(e); // those in the queue are lost
+            acceptFailed(e); // those in the queue are lost
         }
         close();
         return waiting;
@@ -119,6 +132,7 @@ public final class TcpDoor implements Poller.Channel {
     @Override
     public void onReady(SelectionKey ready) {
         try {
+            descriptors.fill();
             for (int i = 0; i < MAX_ACCEPTS_PER_TURN && channel.isOpen(); i++) {
                 SocketChannel accepted = channel.accept();
                 if (accepted == null) {
@@ -134,8 +148,17 @@ public final class TcpDoor implements Poller.Channel {
                 }
             }
         } catch (IOException e) {
-            guest.onTrouble(e);
+            acceptFailed(e);
         }
+    }
+
+    private void acceptFailed(IOException cause) {
+        try {
+            descriptors.release();
+        } catch (IOException e) {
+            cause.addSuppressed(e);
+        }
+        guest.onTrouble(cause);
     }
 
     private static void closeQuietly(@Nullable Channel channel, Throwable cause) {

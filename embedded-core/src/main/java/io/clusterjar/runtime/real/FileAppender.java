@@ -3,15 +3,28 @@ package io.clusterjar.runtime.real;
 import io.clusterjar.persistence.Disk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** A file that is written at its end. */
 final class FileAppender implements Disk.Appender {
     private final String name;
     private final RandomAccessFile file;
 
-    FileAppender(String name, RandomAccessFile file) {
+    /** A second descriptor, on systems where syncing {@link #file} does not flush the drive. */
+    private final @Nullable AsynchronousFileChannel driveSync;
+
+    /** Opens {@code path} for writing at its start, creating it if necessary. */
+    FileAppender(String name, Path path, FilePlatform platform) throws IOException {
         this.name = name;
-        this.file = file;
+        file = new RandomAccessFile(path.toFile(), "rw");
+        try {
+            driveSync = platform.syncFlushesDrive() ? null : platform.openForSync(path);
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
     }
 
     @Override
@@ -28,7 +41,11 @@ final class FileAppender implements Disk.Appender {
     @Override
     public void sync() {
         try {
-            file.getFD().sync();
+            if (driveSync == null) {
+                file.getFD().sync();
+            } else {
+                driveSync.force(true);
+            }
         } catch (IOException e) {
             throw FileDisk.failed("syncing", name, e);
         }
@@ -57,6 +74,12 @@ final class FileAppender implements Disk.Appender {
 
     @Override
     public void close() {
-        FileDisk.close(file, name);
+        try {
+            FileDisk.close(file, name);
+        } finally {
+            if (driveSync != null) {
+                FileDisk.close(driveSync, name);
+            }
+        }
     }
 }

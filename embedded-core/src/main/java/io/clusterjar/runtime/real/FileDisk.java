@@ -9,10 +9,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.channels.ClosedByInterruptException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
@@ -20,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +43,8 @@ public final class FileDisk implements Disk {
     /** Who shares the directory with others; empty when nobody does. */
     private final String sharer;
 
-    private final FileChannel lockFile;
-    private final FileLock lock;
+    private final FilePlatform platform;
+    private final Closeable lock;
     private final @Nullable Annex annex;
 
     /**
@@ -57,12 +53,12 @@ public final class FileDisk implements Disk {
      * @throws UncheckedIOException when another node has it, or it cannot be written
      */
     public FileDisk(Path directory) {
-        this(directory, "", null);
+        this(directory, "", null, FilePlatform.SYSTEM);
     }
 
     /** The same with room for values, which is in that directory, too, and closed with this disk. */
     public FileDisk(Path directory, Annex annex) {
-        this(directory, "", annex);
+        this(directory, "", annex, FilePlatform.SYSTEM);
     }
 
     /**
@@ -70,13 +66,14 @@ public final class FileDisk implements Disk {
      * {@code sharer}; all others have to have different names, as the nodes' parameters say, and may be elsewhere.
      *
      * @param sharer the name of a file that no other node has, seen from the directory; it need not be there
-     * @throws UncheckedIOException when another node has that name, or the directory cannot be written
+     * @throws UncheckedIOException when another node has that name. A read-only directory is used without a lock.
      */
     public FileDisk(Path directory, String sharer) {
-        this(directory, sharer, null);
+        this(directory, sharer, null, FilePlatform.SYSTEM);
     }
 
-    private FileDisk(Path directory, String sharer, @Nullable Annex annex) {
+    FileDisk(Path directory, String sharer, @Nullable Annex annex, FilePlatform platform) {
+        this.platform = platform;
         this.annex = annex;
         this.directory = directory.toAbsolutePath().normalize();
         Path own = this.directory.resolve(sharer).normalize();
@@ -86,32 +83,12 @@ public final class FileDisk implements Disk {
                 : own.resolveSibling(LOCK_NAME + "-" + own.getFileName());
         try {
             Files.createDirectories(this.directory);
-            lockFile = FileChannel.open(locked, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            // Redis starts in a read-only directory and fails only when it has to write.
+            boolean unlocked = !sharer.isEmpty() && platform.isReadOnly(folderOf(locked));
+            lock = unlocked ? () -> {} : DirectoryLock.acquire(locked, this.directory, platform);
         } catch (IOException e) {
             throw failed("opening", locked.resolveSibling("").toString(), e);
         }
-        this.lock = lock(lockFile);
-    }
-
-    private FileLock lock(FileChannel file) {
-        IOException cause;
-        try {
-            FileLock taken = file.tryLock();
-            if (taken != null) {
-                return taken;
-            }
-            cause = new IOException("another process uses the directory");
-        } catch (OverlappingFileLockException e) {
-            cause = new IOException("another node of this JVM uses the directory", e);
-        } catch (IOException e) {
-            cause = e;
-        }
-        try {
-            file.close();
-        } catch (IOException e) {
-            cause.addSuppressed(e);
-        }
-        throw failed("locking", directory.toString(), cause);
     }
 
     @Override
@@ -133,7 +110,7 @@ public final class FileDisk implements Disk {
         Path target = resolve(name);
         try {
             Files.createDirectories(folderOf(target));
-            replace(target, content, sync);
+            replace(target, content, sync, platform);
         } catch (IOException e) {
             throw failed("replacing", name, e);
         }
@@ -141,16 +118,24 @@ public final class FileDisk implements Disk {
 
     /** As {@link #replace(String, byte[], boolean)}, for a file anywhere: {@code target}, which is absolute. */
     public static void replace(Path target, byte[] content, boolean sync) throws IOException {
+        replace(target, content, sync, FilePlatform.SYSTEM);
+    }
+
+    private static void replace(Path target, byte[] content, boolean sync, FilePlatform platform) throws IOException {
         Path temporary = target.resolveSibling(TEMPORARY_PREFIX + target.getFileName());
         try (FileOutputStream file = new FileOutputStream(temporary.toFile())) {
             file.write(content);
-            if (sync) {
+            if (sync && platform.syncFlushesDrive()) {
                 file.getFD().sync();
+            } else if (sync) {
+                try (AsynchronousFileChannel channel = platform.openForSync(temporary)) {
+                    channel.force(true);
+                }
             }
         }
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         if (sync) {
-            syncFolder(temporary.resolveSibling(""));
+            DirectorySync.sync(temporary.resolveSibling(""), platform);
         }
     }
 
@@ -170,11 +155,11 @@ public final class FileDisk implements Disk {
             Path folder = folderOf(target);
             Files.createDirectories(folder);
             boolean created = !Files.exists(target);
-            FileAppender file = new FileAppender(name, new RandomAccessFile(target.toFile(), "rw"));
+            FileAppender file = new FileAppender(name, target, platform);
             try {
                 file.truncate(empty ? 0 : Long.MAX_VALUE);
                 if (created && !String.valueOf(target.getFileName()).startsWith(UNFINISHED_PREFIX)) {
-                    syncFolder(folder);
+                    DirectorySync.sync(folder, platform);
                 }
                 return file;
             } catch (IOException | RuntimeException e) {
@@ -212,7 +197,9 @@ public final class FileDisk implements Disk {
      */
     private Runnable holding(Path file, String doing, String name, Change change) {
         try {
-            Closeable held = isPosix(file) && Files.exists(file) ? new RandomAccessFile(file.toFile(), "r") : () -> {};
+            Closeable held = DirectorySync.isPosix(file) && Files.exists(file)
+                    ? new RandomAccessFile(file.toFile(), "r")
+                    : () -> {};
             boolean changed = false;
             try {
                 changed = change.make();
@@ -227,17 +214,13 @@ public final class FileDisk implements Disk {
         }
     }
 
-    private static void letGo(Closeable held, Path folder, String doing, String name) {
+    private void letGo(Closeable held, Path folder, String doing, String name) {
         try {
             held.close();
-            syncFolder(folder);
+            DirectorySync.sync(folder, platform);
         } catch (IOException e) {
             throw failed(doing, name, e);
         }
-    }
-
-    private static boolean isPosix(Path file) {
-        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     @Override
@@ -317,10 +300,7 @@ public final class FileDisk implements Disk {
             annex.opener().close();
         }
         try {
-            if (lockFile.isOpen()) {
-                lock.release();
-                lockFile.close();
-            }
+            lock.close();
         } catch (IOException e) {
             throw failed("closing", directory.toString(), e);
         }
@@ -350,31 +330,6 @@ public final class FileDisk implements Disk {
     private Path folderOf(Path file) {
         Path parent = file.getParent();
         return parent == null ? directory : parent;
-    }
-
-    /**
-     * Makes a rename or a new name survive a loss of power; not every operating system can open a directory. An
-     * interrupt that is meant for what the thread does otherwise would end a channel, and waits until this is done.
-     */
-    private static void syncFolder(Path folder) throws IOException {
-        if (!isPosix(folder)) {
-            return;
-        }
-        boolean interrupted = Thread.interrupted();
-        try {
-            while (true) {
-                try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                    channel.force(true);
-                    return;
-                } catch (ClosedByInterruptException e) {
-                    interrupted |= Thread.interrupted();
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 
     static void close(Closeable file, String name) {

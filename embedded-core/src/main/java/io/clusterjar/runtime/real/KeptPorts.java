@@ -2,6 +2,8 @@ package io.clusterjar.runtime.real;
 
 import io.clusterjar.net.Address;
 import io.clusterjar.net.tcp.SilentPort;
+import io.clusterjar.net.tcp.TcpDoor;
+import io.clusterjar.net.tcp.TcpPlatform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -13,27 +15,46 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the ports of nodes that are down, so that nobody takes them before the node comes back. A socket is bound to
- * each and does not listen, which refuses connections as a free port does; or the port is silent, as that of a machine
- * without power. Used by any loop, for nodes may fail at the same time.
+ * Keeps the ports of nodes that are down, so that no other socket takes them before the node restarts. A port is either
+ * bound without listening, which refuses connections, or silent, like that of a machine without power. Where a bound
+ * port does not refuse connections (macOS), it is left free. Thread-safe, because nodes may fail at the same time.
  */
 public final class KeptPorts {
     /** By how others find who listens there: everywhere and at the loopback, a port can be had once only. */
     private final Map<Address, Kept> kept = new LinkedHashMap<>();
 
+    private final TcpPlatform platform;
+
     private record Kept(AutoCloseable channel, String owner) {}
 
-    /** Keeps a port of {@code owner} that nobody listens on; whether the system let it be bound. */
-    public synchronized boolean keep(Address address, String owner) {
-        SocketChannel channel = open();
+    KeptPorts(TcpPlatform platform) {
+        this.platform = platform;
+    }
+
+    /**
+     * Keeps the port of a node that is down, unless clients would then time out instead of being refused.
+     *
+     * @return true if the port is kept
+     */
+    public boolean keep(Address address, String owner) {
+        return platform.refusesOnBoundPort() && reserve(address, owner);
+    }
+
+    /** Binds a port without listening on it. Returns false if it is not available. */
+    synchronized boolean reserve(Address address, String owner) {
+        SocketChannel channel = null;
         try {
+            InetAddress host = InetAddress.getByName(address.host());
+            channel = SocketChannel.open(TcpDoor.familyOf(host));
             channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            channel.bind(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
+            channel.bind(new InetSocketAddress(host, address.port()));
             put(address, channel, owner);
             return true;
         } catch (IOException e) {
-            Closing.close(channel); // somebody was faster; a node that comes back will say so
-            return false;
+            if (channel != null) {
+                Closing.close(channel);
+            }
+            return false; // the port is taken or no descriptor is left; a restart reports that if it still holds
         }
     }
 
@@ -43,7 +64,7 @@ public final class KeptPorts {
      */
     public synchronized void keepSilent(Address address, String owner, List<SocketChannel> waiting) {
         try {
-            put(address, SilentPort.open(address, waiting), owner);
+            put(address, SilentPort.open(address, waiting, platform), owner);
         } catch (UncheckedIOException e) {
             waiting.forEach(Closing::close); // somebody was faster; the node will say so when it comes back
         }
@@ -90,13 +111,5 @@ public final class KeptPorts {
     public synchronized void releaseAll() {
         kept.values().forEach(port -> Closing.close(port.channel));
         kept.clear();
-    }
-
-    private static SocketChannel open() {
-        try {
-            return SocketChannel.open();
-        } catch (IOException e) {
-            throw new UncheckedIOException("no socket: " + e.getMessage(), e);
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.clusterjar.runtime.real;
 
 import io.clusterjar.net.Address;
 import io.clusterjar.net.tcp.TcpDoor;
+import io.clusterjar.net.tcp.TcpPlatform;
 import io.clusterjar.net.virtual.Directory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +23,7 @@ public final class PortChooser {
     private static final int STEP_DOWN = 2 * Address.BUS_PORT_OFFSET;
 
     private final Directory directory;
-    private final KeptPorts kept = new KeptPorts();
+    private final KeptPorts kept = new KeptPorts(TcpPlatform.SYSTEM);
     private final Set<Integer> busPorts = ConcurrentHashMap.newKeySet();
     private final BiFunction<String, Integer, ServerSocketChannel> system;
 
@@ -68,7 +69,7 @@ public final class PortChooser {
                 ServerSocketChannel bound = draw(at.host(), unfit);
                 int port = bound.socket().getLocalPort();
                 if (reserve(at.host(), port)
-                        && (!withBus || kept.keep(new Address(at.host(), port + Address.BUS_PORT_OFFSET), ""))) {
+                        && (!withBus || kept.reserve(new Address(at.host(), port + Address.BUS_PORT_OFFSET), ""))) {
                     return bound;
                 }
                 unfit.add(bound);

@@ -1,6 +1,7 @@
 package io.clusterjar.runtime.real;
 
 import io.clusterjar.base.LazyLogger;
+import io.clusterjar.base.Warnings;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.LinkCut;
 import io.clusterjar.net.Naming;
@@ -34,6 +35,8 @@ public final class SocketDoor implements TcpDoor.Guest {
     /** Base time after which accepting is tried again when the kernel could not. */
     private static final long RETRY_NS = 100_000_000;
 
+    private static final long WARNING_INTERVAL_NS = 10_000_000_000L;
+
     private final SocketOwner host;
     private final Lane loop;
     private final Poller poller;
@@ -50,6 +53,7 @@ public final class SocketDoor implements TcpDoor.Guest {
     private final Watcher inbound;
     private final Watcher outbound;
     private boolean closed;
+    private long nextWarningNs = Long.MIN_VALUE;
 
     /**
      * Serves a bound channel.
@@ -97,7 +101,9 @@ public final class SocketDoor implements TcpDoor.Guest {
     /** Opens to clients only as their link and the node allow. */
     public void refresh() {
         try {
-            boolean silent = inbound.isSilent() || outbound.isSilent();
+            // A listener that could not be opened again stays open, and only stops accepting.
+            boolean silent = (inbound.isSilent() || outbound.isSilent())
+                    && poller.platform().rebindsWithOpenConnections();
             if (silent && silence == null) {
                 fallSilent();
             } else if (!silent && door == null) {
@@ -115,7 +121,7 @@ public final class SocketDoor implements TcpDoor.Guest {
     private void fallSilent() {
         // Who came before has come: his connection is made, and silent like all others.
         leave().forEach(channel -> loop.hand(loop, () -> serve(channel)));
-        silence = SilentPort.open(at, List.of());
+        silence = SilentPort.open(at, List.of(), poller.platform());
     }
 
     private void speakAgain() {
@@ -163,7 +169,10 @@ public final class SocketDoor implements TcpDoor.Guest {
 
     @Override
     public void onTrouble(IOException cause) {
-        LOG.log(Logger.Level.WARNING, "node " + host.endpoint() + " cannot accept at " + at, cause);
+        if (loop.nowNs() >= nextWarningNs) {
+            nextWarningNs = loop.nowNs() + WARNING_INTERVAL_NS;
+            Warnings.log(LOG, Logger.Level.WARNING, "node " + host.endpoint() + " cannot accept at " + at, cause);
+        }
         if (door != null) {
             door.bar(true);
         }

@@ -1,0 +1,72 @@
+package io.clusterjar.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ServerConfig;
+import io.clusterjar.engine.EngineFixture;
+import io.clusterjar.net.Address;
+import io.clusterjar.net.Door;
+import io.clusterjar.net.Net;
+import io.clusterjar.net.Stream;
+import io.clusterjar.net.StreamHandler;
+import io.clusterjar.net.TlsSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The addresses that a node listens on for the wildcards of {@code bind}. No socket is opened. */
+class WildcardBindTest {
+    @ParameterizedTest
+    @CsvSource({
+        "0.0.0.0, true, 0.0.0.0",
+        "*, true, 0.0.0.0",
+        "* -::*, true, ::",
+        "* -::*, false, 0.0.0.0",
+        "0.0.0.0 ::, true, ::",
+        "::* *, true, ::",
+        "0.0.0.0 ::1, true, 0.0.0.0 ::1"
+    })
+    void shouldListenOnIpv6OnlyWhenBindNamesIt(String bind, boolean hasIpv6, String expected) {
+        ServerConfig config = new ServerConfig();
+        config.set(ConfigKey.BIND, bind);
+        EngineFixture fixture = new EngineFixture(List.of());
+
+        ClientDoors doors =
+                new ClientDoors(new FakeNet(hasIpv6), config, new Address("127.0.0.1", 7000), fixture.engine());
+
+        assertThat(doors.hosts()).containsExactly(expected.split(" "));
+        config.set(ConfigKey.PORT, 7001);
+        assertThat(doors.hosts()).containsExactly(expected.split(" "));
+    }
+
+    private record FakeNet(boolean hasIpv6) implements Net {
+        @Override
+        public Listener listen(Door door, StreamAcceptor acceptor) {
+            if (!hasIpv6 && door.at().host().contains(":")) {
+                throw new UncheckedIOException(new IOException("Address family not supported"));
+            }
+            return new Listener() {
+                @Override
+                public Address address() {
+                    return door.at();
+                }
+
+                @Override
+                public void close() {}
+            };
+        }
+
+        @Override
+        public Stream connect(Door door, StreamHandler handler) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void secure(TlsSettings settings) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}
