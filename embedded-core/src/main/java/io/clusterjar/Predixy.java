@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.launch.ConfigFiles;
 import io.clusterjar.launch.Place;
 import io.clusterjar.net.Address;
 import io.clusterjar.proxy.predixy.PredixyConfig;
@@ -39,12 +40,12 @@ public final class Predixy extends ProxySpec {
      * fixed, as the deployment is.
      */
     public static Predixy defaults() {
-        return new Predixy(deployment ->
-                PredixyConfig.of("defaults", fitting(deployment), name -> "").at(new Address(LOOPBACK, 0)));
+        return new Predixy(
+                deployment -> PredixyConfig.of("defaults", fitting(deployment)).at(new Address(LOOPBACK, 0)));
     }
 
     /**
-     * What a {@code predixy.conf} says; files that it includes are looked for beside it.
+     * What a {@code predixy.conf} says; an {@code Include} is relative to the file that contains it.
      *
      * @throws IllegalArgumentException when predixy would not start with it
      * @throws java.io.UncheckedIOException when it cannot be read
@@ -52,16 +53,16 @@ public final class Predixy extends ProxySpec {
     public static Predixy config(Path predixyConf) {
         Objects.requireNonNull(predixyConf, "predixyConf");
         PredixyConfig read = PredixyConfig.of(
-                predixyConf.toString(), read(predixyConf), name -> read(predixyConf.resolveSibling(name)));
+                ConfigFiles.read(predixyConf),
+                (including, name) -> ConfigFiles.read(
+                        predixyConf.getFileSystem().getPath(including).resolveSibling(name)));
         return new Predixy(deployment -> before(deployment, read));
     }
 
     /** As {@link #config(Path)}, of its text, which includes no files. */
     public static Predixy config(String text) {
         Objects.requireNonNull(text, "text");
-        PredixyConfig read = PredixyConfig.of("predixy.conf", text, name -> {
-            throw new IllegalArgumentException("Include=" + name + " is for files only");
-        });
+        PredixyConfig read = PredixyConfig.of("predixy.conf", text);
         return new Predixy(deployment -> before(deployment, read));
     }
 

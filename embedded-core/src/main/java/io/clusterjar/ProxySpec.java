@@ -1,10 +1,6 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.Place;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /**
  * A proxy that clients connect to in place of the servers: what {@link RedisDeployment#proxy} starts. Immutable.
@@ -19,14 +15,6 @@ public abstract sealed class ProxySpec permits Twemproxy, Predixy {
 
     /** Where it lives, before the nodes of {@code deployment}. */
     abstract Place place(RedisDeployment deployment, String name);
-
-    static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
-        }
-    }
 
     static int checkedPort(int port) {
         if (port < 0 || port > io.clusterjar.net.Address.MAX_PORT) {

@@ -1,5 +1,6 @@
 package io.clusterjar;
 
+import io.clusterjar.launch.ConfigFiles;
 import io.clusterjar.launch.Place;
 import io.clusterjar.net.Address;
 import io.clusterjar.proxy.twemproxy.NutcrackerFile;
@@ -66,7 +67,7 @@ public final class Twemproxy extends ProxySpec {
      */
     public static Twemproxy config(Path nutcrackerYml) {
         Objects.requireNonNull(nutcrackerYml, "nutcrackerYml");
-        return config(read(nutcrackerYml));
+        return new Twemproxy(NutcrackerFile.read(ConfigFiles.read(nutcrackerYml).source()), Map.of(), null, 0, false);
     }
 
     /** As {@link #config(Path)}, of its text. */

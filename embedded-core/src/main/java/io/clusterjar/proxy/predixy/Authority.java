@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Who may do what through the proxy: a password opens a {@link Right}, and who has none has that without a password. */
 final class Authority {
     /**
-     * What a client may do.
+     * What a client may do. The password and the prefixes have one char per byte.
      *
      * @param password opens it; empty for those who give none
      * @param access the most that his commands may do
@@ -32,7 +32,7 @@ final class Authority {
                 return true;
             }
             for (String prefix : prefixes) {
-                byte[] bytes = Bytes.utf8(prefix);
+                byte[] bytes = Bytes.latin1(prefix);
                 if (bytes.length <= length
                         && Arrays.equals(bytes, 0, bytes.length, buffer, offset, offset + bytes.length)) {
                     return true;
@@ -74,16 +74,17 @@ final class Authority {
                     default -> throw line.refusal("is none of read, write, admin");
                 };
             } else if (line.is("KeyPrefix")) {
-                both = List.of(line.value().split("\\s+"));
+                both = List.of(line.rawValue().split("\\s+"));
             } else if (line.is("ReadKeyPrefix")) {
-                readable = List.of(line.value().split("\\s+"));
+                readable = List.of(line.rawValue().split("\\s+"));
             } else if (line.is("WriteKeyPrefix")) {
-                writable = List.of(line.value().split("\\s+"));
+                writable = List.of(line.rawValue().split("\\s+"));
             } else {
                 throw line.refusal("is unknown");
             }
         }
-        return new Right(node.value(), access, readable == null ? both : readable, writable == null ? both : writable);
+        return new Right(
+                node.rawValue(), access, readable == null ? both : readable, writable == null ? both : writable);
     }
 
     /** Whether there are passwords at all. */
@@ -102,7 +103,7 @@ final class Authority {
     Right byPassword(byte[] given) {
         Right found = null;
         for (Right right : rights) {
-            if (MessageDigest.isEqual(given, Bytes.utf8(right.password))) {
+            if (MessageDigest.isEqual(given, Bytes.latin1(right.password))) {
                 found = right;
             }
         }

@@ -1,8 +1,7 @@
 package io.clusterjar.proxy.predixy;
 
-import java.util.ArrayList;
+import io.clusterjar.config.ConfigSource;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,26 +10,31 @@ import java.util.regex.Pattern;
  *
  * @param place file and line, for messages
  * @param key its first word; in lists {@code +} or {@code -}
- * @param value what follows the key; may be empty
+ * @param rawValue the value with one char per byte, as passwords and key prefixes need it; may be empty
  * @param children the lines within its braces
  */
-record ConfNode(String place, String key, String value, List<ConfNode> children) {
-    private static final int MAX_DEPTH = 10;
-    private static final Pattern LINE = Pattern.compile(
-            "\\s*(?:(?<key>[^\\s#]+)\\s*(?:\"(?<quoted>(?:[^\"\\\\]|\\\\.)*)\"|(?<plain>[^#]*?))\\s*(?<open>\\{)?\\s*)?(?:#.*)?");
+record ConfNode(String place, String key, String rawValue, List<ConfNode> children) {
+    /** predixy scans numbers with {@code sscanf}, which ignores any text after the digits. */
+    private static final Pattern NUMBER = Pattern.compile("\\s*\\+?0*(\\d{1,18})(?!\\d)");
+
+    /** Returns the value as text. */
+    String value() {
+        return ConfigSource.readable(rawValue);
+    }
 
     boolean is(String name) {
         return key.equalsIgnoreCase(name);
     }
 
     IllegalArgumentException refusal(String why) {
-        String said = value.isEmpty() ? key : key + "=" + value;
+        String said = rawValue.isEmpty() ? key : key + "=" + value();
         return new IllegalArgumentException(place + ": " + said + " " + why);
     }
 
     /** A number within a range. */
     int number(int least, int most) {
-        long number = value.matches("\\d{1,18}") ? Long.parseLong(value) : -1;
+        Matcher digits = NUMBER.matcher(rawValue);
+        long number = digits.lookingAt() ? Long.parseLong(digits.group(1)) : -1;
         if (number < least || number > most) {
             throw refusal("is not a number from " + least + " to " + most);
         }
@@ -38,16 +42,16 @@ record ConfNode(String place, String key, String value, List<ConfNode> children)
     }
 
     boolean flag() {
-        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+        if (!rawValue.equalsIgnoreCase("true") && !rawValue.equalsIgnoreCase("false")) {
             throw refusal("is not true or false");
         }
-        return value.equalsIgnoreCase("true");
+        return rawValue.equalsIgnoreCase("true");
     }
 
     /** A time in microseconds: {@code 5}, {@code 5s}, {@code 5ms}, {@code 5us}. */
     long durationUs() {
-        Matcher parts = Pattern.compile("(\\d{1,9})(s|ms?|us?)?", Pattern.CASE_INSENSITIVE)
-                .matcher(value);
+        Matcher parts = Pattern.compile("\\+?(\\d{1,12})\\s*(s|ms?|us?)?", Pattern.CASE_INSENSITIVE)
+                .matcher(rawValue);
         if (!parts.matches()) {
             throw refusal("is no time, such as 2, 2s, 500ms or 100us");
         }
@@ -57,7 +61,7 @@ record ConfNode(String place, String key, String value, List<ConfNode> children)
 
     /** A size in bytes: {@code 100}, {@code 100K}, {@code 2GB}; negative when the text is none. */
     static long bytes(String value) {
-        Matcher parts = Pattern.compile("(\\d{1,12})(?:([KMG])?B?)", Pattern.CASE_INSENSITIVE)
+        Matcher parts = Pattern.compile("\\+?(\\d{1,12})\\s*(?:([KMG])?B?)", Pattern.CASE_INSENSITIVE)
                 .matcher(value);
         if (!parts.matches()) {
             return -1;
@@ -72,63 +76,5 @@ record ConfNode(String place, String key, String value, List<ConfNode> children)
             throw refusal("wants lines within braces");
         }
         return children;
-    }
-
-    /**
-     * Reads a file.
-     *
-     * @param name what messages call it
-     * @param text what it holds
-     * @param files gives the text of a file that it includes, by the name that it says
-     */
-    static List<ConfNode> read(String name, String text, UnaryOperator<String> files) {
-        List<List<ConfNode>> open = new ArrayList<>();
-        open.add(new ArrayList<>());
-        read(name, text, files, open, new ArrayList<>(List.of(name)));
-        if (open.size() > 1) {
-            throw new IllegalArgumentException(name + ": a brace is not closed");
-        }
-        return open.get(0);
-    }
-
-    private static void read(
-            String name, String text, UnaryOperator<String> files, List<List<ConfNode>> open, List<String> within) {
-        int number = 0;
-        for (String line : text.lines().toList()) {
-            String place = name + ":" + ++number;
-            Matcher parts = LINE.matcher(line);
-            if (!parts.matches()) {
-                throw new IllegalArgumentException(place + ": " + line.strip() + " is no line of a predixy.conf");
-            }
-            String key = parts.group("key");
-            if (key == null) {
-                continue;
-            }
-            String quoted = parts.group("quoted");
-            String value = quoted == null ? parts.group("plain").strip() : quoted.replaceAll("\\\\(.)", "$1");
-            List<ConfNode> siblings = open.get(open.size() - 1);
-            if (key.equals("}")) {
-                if (open.size() == 1) {
-                    throw new IllegalArgumentException(place + ": a brace is closed that was not opened");
-                }
-                open.remove(open.size() - 1);
-            } else if (parts.group("open") != null) {
-                if (open.size() > MAX_DEPTH) {
-                    throw new IllegalArgumentException(place + ": braces are more than " + MAX_DEPTH + " deep");
-                }
-                ConfNode node = new ConfNode(place, key, value, new ArrayList<>());
-                siblings.add(node);
-                open.add(node.children);
-            } else if (key.equalsIgnoreCase("Include")) {
-                if (within.contains(value)) {
-                    throw new IllegalArgumentException(place + ": " + value + " includes itself");
-                }
-                within.add(value);
-                read(value, files.apply(value), files, open, within);
-                within.remove(value);
-            } else {
-                siblings.add(new ConfNode(place, key, value, List.of()));
-            }
-        }
     }
 }

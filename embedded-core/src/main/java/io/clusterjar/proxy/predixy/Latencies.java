@@ -30,9 +30,7 @@ final class Latencies {
                         long last = spans.isEmpty() ? 0 : spans.get(spans.size() - 1);
                         spans.add((long) span.number((int) last + 1, Integer.MAX_VALUE));
                     }
-                } else {
-                    throw line.refusal("is unknown");
-                }
+                } // predixy skips other keys in this block
             }
             return new Plan(
                     node.value(),

@@ -6,6 +6,7 @@ import io.clusterjar.protocol.RespWriter;
 import io.clusterjar.proxy.Loss;
 import io.clusterjar.proxy.Pending;
 import io.clusterjar.proxy.Upstream;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,8 @@ final class Line implements Upstream.Owner {
     }
 
     private void greet(String wanted, String... words) {
-        byte[] request = RespWriter.request(words);
+        byte[] request =
+                RespWriter.request(Arrays.stream(words).map(Bytes::latin1).toArray(byte[][]::new));
         link.send(new Greeting(wanted), request, 0, request.length);
     }
 

@@ -1,12 +1,13 @@
 package io.clusterjar.proxy.predixy;
 
+import io.clusterjar.config.ConfigSource;
+import io.clusterjar.config.IncludeStack;
 import io.clusterjar.net.Address;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@code predixy.conf} says. Immutable. */
@@ -26,6 +27,10 @@ public final class PredixyConfig {
             "LogNoticeSample", "1",
             "LogWarnSample", "1",
             "LogErrorSample", "1");
+
+    private static final Includes NO_INCLUDES = (including, name) -> {
+        throw new IllegalArgumentException("Include=" + name + " is for files only");
+    };
 
     private final List<ConfNode> lines;
     /** Where servers are that the file has elsewhere. */
@@ -155,8 +160,8 @@ public final class PredixyConfig {
         for (ConfNode line : lines) {
             if (line.key().toLowerCase(Locale.ROOT).endsWith("serverpool")) {
                 List<ConfNode> children = new ArrayList<>(line.children());
-                children.add(new ConfNode(line.place(), name, value, List.of()));
-                others.add(new ConfNode(line.place(), line.key(), line.value(), children));
+                children.add(new ConfNode(line.place(), name, ConfigSource.toByteString(value), List.of()));
+                others.add(new ConfNode(line.place(), line.key(), line.rawValue(), children));
             } else {
                 others.add(line);
             }
@@ -167,21 +172,28 @@ public final class PredixyConfig {
     /** The same with further lines at its end. */
     public PredixyConfig and(String text) {
         List<ConfNode> all = new ArrayList<>(lines);
-        all.addAll(ConfNode.read("further lines", text, file -> {
-            throw new IllegalArgumentException("Include=" + file + " is for files only");
-        }));
+        all.addAll(ConfParser.parse(new IncludeStack.File(ConfigSource.of("further lines", text)), NO_INCLUDES));
         return new PredixyConfig(all, bind, places);
     }
 
     /**
-     * Reads a file.
+     * Reads a file and the files that it includes.
      *
-     * @param name what messages call it
-     * @param text what it holds
-     * @param files gives the text of a file that it includes, by the name that it says
-     * @throws IllegalArgumentException when predixy would not start with it; the message says where it is wrong
+     * @throws IllegalArgumentException if predixy would not start with it; the message names the line and the cause
      */
-    public static PredixyConfig of(String name, String text, UnaryOperator<String> files) {
-        return new PredixyConfig(ConfNode.read(name, text, files), null, Map.of());
+    public static PredixyConfig of(IncludeStack.File file, Includes includes) {
+        return new PredixyConfig(ConfParser.parse(file, includes), null, Map.of());
+    }
+
+    /** Reads configuration text, which cannot include files. Error messages call it {@code name}. */
+    public static PredixyConfig of(String name, String text) {
+        return of(new IncludeStack.File(ConfigSource.of(name, text)), NO_INCLUDES);
+    }
+
+    /** Opens the files that {@code Include} lines name. */
+    @FunctionalInterface
+    public interface Includes {
+        /** Opens {@code name}, which is relative to the directory of the file {@code including} unless absolute. */
+        IncludeStack.File open(String including, String name);
     }
 }

@@ -105,7 +105,7 @@ final class ServersConfig {
 
     private boolean readCommon(ConfNode line) {
         switch (line.key().toLowerCase(Locale.ROOT)) {
-            case "password" -> password = line.value();
+            case "password" -> password = line.rawValue();
             case "databases" -> databases = line.number(1, MAX_DATABASES);
             case "masterreadpriority" -> masterReadPriority = line.number(0, MAX_PRIORITY);
             case "staticslavereadpriority" -> staticReplicaReadPriority = line.number(0, MAX_PRIORITY);
@@ -133,7 +133,7 @@ final class ServersConfig {
     private boolean readGroups(ConfNode line) {
         switch (line.key().toLowerCase(Locale.ROOT)) {
             case "sentinels" -> {
-                sentinelPassword = line.value();
+                sentinelPassword = line.rawValue();
                 addSeeds(seeds, line);
             }
             case "group" -> {
@@ -144,7 +144,7 @@ final class ServersConfig {
             case "hash" -> hash = choice(line, Hash.values());
             case "distribution" -> distribution = choice(line, Distribution.values());
             case "hashtag" -> {
-                hashTag = line.value();
+                hashTag = line.rawValue();
                 if (!hashTag.isEmpty() && hashTag.length() != 2) {
                     throw line.refusal("has not two characters");
                 }
@@ -171,12 +171,12 @@ final class ServersConfig {
             if (!line.key().equals("+")) {
                 throw line.refusal("does not begin with +");
             }
-            int at = line.value().indexOf('@');
-            Address named =
-                    PredixyConfig.address(line, line.value().substring(at + 1).split("\\s")[0]);
+            int at = line.rawValue().indexOf('@');
+            Address named = PredixyConfig.address(
+                    line, line.rawValue().substring(at + 1).split("\\s")[0]);
             into.add(new Seed(
                     places.getOrDefault(named, named),
-                    at < 0 ? "" : line.value().substring(0, at)));
+                    at < 0 ? "" : line.rawValue().substring(0, at)));
         }
     }
 

@@ -16,7 +16,7 @@ public record BackendConfig(Address address, int weight, String name) {
     private static final int NAMELESS_PORT = 11211;
 
     private static final Pattern FORM =
-            Pattern.compile("(?<host>.+):(?<port>[^: ]*):(?<weight>[^: ]*)( (?<name>[^ ]+))?");
+            Pattern.compile("(?<host>[^ ]+):(?<port>[^: ]*):(?<weight>[^: ]*)( (?<name>[^ ]+)?)?");
 
     static BackendConfig parse(String text) {
         if (text.startsWith("/")) {

@@ -52,7 +52,7 @@ final class Directives {
     }
 
     static int number(String what, String value, int least, int most) {
-        long number = value.matches("\\d{1,10}") ? Long.parseLong(value) : -1;
+        long number = value.matches("0*\\d{1,10}") ? Long.parseLong(value) : -1;
         if (number < least || number > most) {
             throw new IllegalArgumentException(what + "=" + value + " is not a number from " + least + " to " + most);
         }

@@ -1,6 +1,7 @@
 package io.clusterjar.proxy.twemproxy;
 
 import io.clusterjar.base.Bytes;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.net.Address;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +30,7 @@ public final class PoolConfig {
 
     final KeyHash hash;
     final Distribution distribution;
-    /** Two characters, of which only what is between them is hashed; empty for none. */
+    /** Two bytes, one per char, that enclose the hashed part of a key; empty for none. */
     final String hashTag;
     /** How long a server may take to answer; 0 or less: for ever. */
     final int timeoutMs;
@@ -62,7 +63,7 @@ public final class PoolConfig {
         listen = from.address(LISTEN);
         hash = from.choice("hash", KeyHash.FNV1A_64, KeyHash.values());
         distribution = from.choice("distribution", Distribution.KETAMA, Distribution.values());
-        hashTag = from.text("hash_tag");
+        hashTag = ConfigSource.toByteString(from.text("hash_tag"));
         timeoutMs = from.number("timeout", -1, 0);
         redisAuth = from.text("redis_auth");
         redisDb = from.number("redis_db", 0, 0);
@@ -82,7 +83,7 @@ public final class PoolConfig {
         }
         if (!hashTag.isEmpty() && hashTag.length() != 2) {
             throw new IllegalArgumentException(
-                    "hash_tag=" + hashTag + " is not a valid hash tag string with two characters");
+                    "hash_tag=" + from.text("hash_tag") + " is not a valid hash tag string with two characters");
         }
         checkServers();
     }

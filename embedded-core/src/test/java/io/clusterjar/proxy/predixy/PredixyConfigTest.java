@@ -3,6 +3,8 @@ package io.clusterjar.proxy.predixy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.clusterjar.config.ConfigSource;
+import io.clusterjar.config.IncludeStack;
 import io.clusterjar.net.Address;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +17,50 @@ class PredixyConfigTest {
     private static final String POOL = "ClusterServerPool {\nServers {\n+ 10.0.0.1:7000\n}\n}\n";
 
     private static PredixyConfig read(String text) {
-        return PredixyConfig.of("predixy.conf", text, name -> {
-            throw new AssertionError(name);
-        });
+        return PredixyConfig.of("predixy.conf", text);
+    }
+
+    private static IncludeStack.File file(String name, String text) {
+        return new IncludeStack.File(ConfigSource.of(name, text));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300s, 1 G, 500 ms", "+300, 1gb, 500m", "0300 seconds, 1024 MB, +500000us"})
+    void shouldReadNumbersWhenTheyHaveAnyFormThatPredixyScans(String timeout, String memory, String interval) {
+        PredixyConfig config = read("ClientTimeout " + timeout + "\nMaxMemory " + memory + "\n" + POOL)
+                .with("RefreshInterval", interval);
+
+        assertThat(config.clientTimeoutUs).isEqualTo(300_000_000);
+        assertThat(config.maxMemoryBytes).isEqualTo(1 << 30);
+        assertThat(config.servers.refreshIntervalUs).isEqualTo(500_000);
+    }
+
+    @Test
+    void shouldReadAQuotedValueWhenItIsLongOrNotClosed() {
+        String password = "a\\\"".repeat(20_000);
+
+        assertThat(read(POOL.replace("Servers", "Password \"" + password + "\"\nServers")).servers.password)
+                .isEqualTo("a\"".repeat(20_000));
+        assertThat(read(POOL.replace("Servers", "Password \"a # b\nServers")).servers.password)
+                .isEqualTo("a # b");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            value = {
+                "Authority;{;Auth {;};} | 2: an opening brace must follow its key on the same line",
+                "Name a;Authority{;} | 2: an opening brace must follow its key on the same line",
+                "Authority {;Auth {;} } | 3: a closing brace must be on a line of its own",
+                "Authority {;Auth \"a\" b { | 2: only an opening brace or a comment may follow a quoted value",
+                "Name a;Include | 2: Include needs a file name",
+                "a {;a {;a {;a {;a {;a {;a {;a {;a {;a {;a { | 11: blocks are nested more than 10 deep",
+            })
+    void shouldNameTheLineAtFaultWhenTheSyntaxIsWrong(String lines, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read(lines.replace(';', '\n') + "\n" + POOL))
+                .withMessageStartingWith("predixy.conf:" + message);
     }
 
     @Test
@@ -42,10 +85,15 @@ class PredixyConfigTest {
                         """,
                 "auth.conf", "Authority {\n Auth {\n Mode read\n }\n Auth \"#x\" {\n Mode admin\n }\n}\n");
 
-        PredixyConfig config = PredixyConfig.of(
-                "predixy.conf",
-                "Name test\nBind 127.0.0.1:7617\nClientTimeout 300\nMaxMemory 1G\nInclude auth.conf\nInclude cluster.conf\n",
-                files::get);
+        PredixyConfig config =
+                PredixyConfig.of(file("predixy.conf", """
+                        Name test
+                        Bind 127.0.0.1:7617
+                        ClientTimeout 300
+                        MaxMemory 1G
+                        Include auth.conf
+                        Include cluster.conf
+                        """), (including, name) -> file(name, files.get(name)));
 
         assertThat(config.bind()).isEqualTo(new Address("127.0.0.1", 7617));
         assertThat(config.clientTimeoutUs).isEqualTo(300_000_000);
@@ -82,7 +130,7 @@ class PredixyConfigTest {
                 "ClientTimeout soon | predixy.conf:1: ClientTimeout=soon is not a number from 0 to 2147483647",
                 "MaxMemory much | predixy.conf:1: MaxMemory=much is no size, such as 100M or 2G",
                 "} | predixy.conf:1: a brace is closed that was not opened",
-                "Authority { | predixy.conf: a brace is not closed",
+                "Authority { | predixy.conf:1: the block Authority has no closing brace",
                 "LocalDC bj | LocalDC=bj is none of DataCenter { .. }",
             })
     void shouldSayWhatIsWrongAndWhere(String line, String message) {

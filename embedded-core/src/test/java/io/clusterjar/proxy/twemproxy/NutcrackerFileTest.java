@@ -70,13 +70,12 @@ class NutcrackerFileTest {
                 "server_connections: 0 | server_connections=0 is not a number from 1 to 2147483647",
                 "preconnect: yes | preconnect=yes is not \"true\" or \"false\"",
                 "pasword: x | directive \"pasword\" is unknown",
-                "backlog: [1] | backlog=[1] is no single value",
             })
     void shouldSayWhatIsWrong(String line, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NutcrackerFile.read(
                         "a:\n  listen: h:1\n  redis: true\n  " + line + "\n  servers:\n  - h:1:1\n"))
-                .withMessageStartingWith("pool a: " + message);
+                .withMessageStartingWith("nutcracker.yml: pool a: " + message);
     }
 
     @ParameterizedTest
@@ -91,7 +90,79 @@ class NutcrackerFileTest {
     void shouldSayWhatIsWrongWithAServer(String server, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NutcrackerFile.read("a:\n  listen: h:1\n  redis: true\n  servers:\n  - " + server))
-                .withMessage("pool a: " + message);
+                .withMessage("nutcracker.yml: pool a: " + message);
+    }
+
+    private static String pool(String line) {
+        return "a:\n  listen: h:1\n  redis: true\n  " + line + "\n  servers:\n  - h:1:1\n";
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "distribution: | 4: pool a: distribution has no value",
+                "backlog: [1] | 4: pool a: backlog must be a single value",
+                "hash_tag: {} | 4: pool a: hash_tag must be a single value",
+                "redis: true | 4: pool a has the directive redis twice",
+                "servers: h:1:1 | 5: pool a has the directive servers twice",
+                "timeout 400 | 5: invalid YAML: while scanning a simple key, could not find expected ':' (it starts at line 4)",
+                "redis_auth: a\u0007b | 4: YAML does not allow the character U+0007",
+            })
+    void shouldNameTheLineAndTheCauseWhenTheStructureIsWrong(String line, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> NutcrackerFile.read(pool(line)))
+                .withMessageStartingWith("nutcracker.yml:" + message);
+    }
+
+    @Test
+    void shouldRefuseAFileWhenItIsNestedTooDeeply() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> NutcrackerFile.read(pool("timeout: " + "[".repeat(5000) + "]".repeat(5000))))
+                .withMessage("nutcracker.yml:4: lists and maps are nested more than 16 deep");
+    }
+
+    /** {@code nutcracker -t} accepts each of these lines. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            ignoreLeadingAndTrailingWhitespace = false,
+            value = {
+                "redis_auth: null|null",
+                "redis_auth: ~|~",
+                "redis_auth: 0777|0777",
+                "redis_auth: ${SECRET}|${SECRET}",
+                "redis_auth:\ta|a",
+                "redis_auth: \t a|a",
+                "redis_auth\t: a|a",
+                "redis_auth: a\t|a",
+                "redis_auth: a\t# comment|a",
+                "redis_auth: \"a\tb\"\t# comment|a\tb",
+                "redis_auth: a\tb|a\tb",
+            })
+    void shouldReadAValueAsTextWhenNutcrackerAcceptsIt(String line, String password) {
+        assertThat(NutcrackerFile.read(pool(line)).get(0).redisAuth).isEqualTo(password);
+    }
+
+    @Test
+    void shouldAllowTabsWhenTheyFollowAKeyWithoutAValue() {
+        String yaml = "a:\t\n  listen: h:1\n  redis: true\n  servers:\t# all\n  - h:1:1\t\n";
+
+        assertThat(NutcrackerFile.read(yaml).get(0).servers()).hasSize(1);
+    }
+
+    @Test
+    void shouldCountBytesAndIgnoreLeadingZerosWhenNutcrackerDoes() {
+        assertThat(NutcrackerFile.read(pool("hash_tag: \u00e9")).get(0).hashTag).isEqualTo("\u00c3\u00a9");
+        assertThat(NutcrackerFile.read(pool("timeout: 00000000000007")).get(0).timeoutMs)
+                .isEqualTo(7);
+    }
+
+    @Test
+    void shouldKeepTheAddressWhenTheNameOfAServerHasColonsOrIsEmpty() {
+        assertThat(BackendConfig.parse("h:1:2 old:6379:1"))
+                .isEqualTo(new BackendConfig(new Address("h", 1), 2, "old:6379:1"));
+        assertThat(BackendConfig.parse("h:1:2 ")).isEqualTo(new BackendConfig(new Address("h", 1), 2, "h:1"));
     }
 
     @Test
@@ -101,9 +172,9 @@ class NutcrackerFileTest {
                 .withMessage("nutcracker.yml has no pools");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NutcrackerFile.read("a: {"))
-                .withMessageStartingWith("nutcracker.yml: ");
+                .withMessageStartingWith("nutcracker.yml:2: invalid YAML: ");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NutcrackerFile.read("a:\n  listen: h:1\n  servers:\n  - h:1:1\n"))
-                .withMessage("pool a: redis=false: only pools with \"redis: true\" are served here");
+                .withMessage("nutcracker.yml: pool a: redis=false: only pools with \"redis: true\" are served here");
     }
 }
