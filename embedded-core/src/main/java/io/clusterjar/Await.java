@@ -71,14 +71,25 @@ public final class Await {
         return new Await(deployment, deadline, true);
     }
 
-    /** Waits for the master of the slot that {@code key} is in. */
+    /**
+     * Waits for the master of the slot that {@code key} is in. With sentinels, {@code key} is the name of a master.
+     *
+     * @throws ClusterjarException if the deployment has several standalone masters, because no key belongs to one of them
+     */
     public MasterAwait masterOf(String key) {
         Objects.requireNonNull(key, "key");
+        deployment.requireKeyIdentifiesMaster(key);
         return new MasterAwait("master of key \"" + key + "\"", () -> deployment.masterOrNull(key));
     }
 
-    /** Waits for the master of {@code slot}, 0 to 16383. */
+    /**
+     * Waits for the master of {@code slot}, 0 to 16383.
+     *
+     * @throws ClusterjarException if the deployment has several masters and is not a cluster
+     */
     public MasterAwait masterOfSlot(int slot) {
+        EmbeddedCluster.checkSlot(slot);
+        deployment.requireSlotIdentifiesMaster(slot);
         return new MasterAwait("master of slot " + slot, () -> deployment.masterOfSlotOrNull(slot));
     }
 
@@ -88,7 +99,10 @@ public final class Await {
         return new NodeAwait(node);
     }
 
-    /** Waits until nodes run, and all that do say {@code cluster_state:ok}. */
+    /**
+     * Waits until at least one Redis node is running and every running node reports {@code cluster_state:ok}. A node
+     * without cluster mode is OK while it is running.
+     */
     public void clusterOk() {
         standing("cluster_state:ok on every running node", deployment::clusterOk);
     }
@@ -96,16 +110,22 @@ public final class Await {
     /**
      * Waits until the cluster is whole: every running node shows the same owner for every slot and {@code
      * cluster_state:ok}, nobody suspects a running node, no slot is open, and every running replica of a running master
-     * has all that its master has. A standalone deployment is whole when a master runs, and every running replica has all
-     * that its master has, which runs as well.
+     * has all that its master has. If the owner of a slot is down or paused, this waits for the failover.
+     *
+     * <p>A standalone deployment has converged when each master, or a replica that replaced it, is running, and every
+     * running replica is in sync with a running master.
      */
     public void converged() {
         standing("converged", deployment::converged);
     }
 
-    /** Waits until every running replica of a running master has all that its master has now. */
+    /**
+     * Waits until at least one Redis node is running and every running replica of a running master has caught up with
+     * it. Nodes that are down or paused, and their replicas, are skipped. Use {@link #converged} to require running
+     * masters as well.
+     */
     public void replicated() {
-        standing("replicated", deployment::replicated);
+        standing("replicated", deployment::runningAndReplicated);
     }
 
     /**

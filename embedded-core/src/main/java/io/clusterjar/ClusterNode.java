@@ -49,11 +49,12 @@ public final class ClusterNode extends ServerNode {
         return facts().masterAddress().flatMap(deployment()::nodeAt);
     }
 
-    /** Whether it is a replica of {@code master} and in sync with it. */
+    /** Returns whether it is a replica of {@code master} and its replication link is up. False while it is down. */
     public boolean isLinkedTo(ClusterNode master) {
         requireIn(deployment(), "master", master);
         NodeFacts facts = facts();
-        return !facts.master()
+        return state() != NodeState.DOWN
+                && !facts.master()
                 && facts.linkUp()
                 && facts.masterAddress()
                         .flatMap(deployment()::nodeAt)
@@ -105,9 +106,9 @@ public final class ClusterNode extends ServerNode {
         return deployment().look(() -> isRunning() && member().owns(slot));
     }
 
-    /** Whether it says {@code cluster_state:ok}; true in a standalone deployment. */
+    /** Returns whether it reports {@code cluster_state:ok}: true without cluster mode, and false while it is down. */
     public boolean isClusterOk() {
-        return facts().clusterOk();
+        return state() != NodeState.DOWN && facts().clusterOk();
     }
 
     /** Whether it holds {@code other} for failed (FAIL, not only suspected). */

@@ -3,9 +3,18 @@ package io.clusterjar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something cannot be done as things stand: the node is down, the slot is nobody's, the deployment is closed. The
- * family of all that is thrown here but what was said wrongly in the first place, which is an
- * {@link IllegalArgumentException} that names the value, or a {@link NullPointerException} that names the parameter.
+ * Base class of the exceptions that report the state of a deployment: a node is down, a slot has no owner, a wait timed
+ * out, the deployment is closed.
+ *
+ * <p>It does not cover every failure:
+ *
+ * <ul>
+ *   <li>An invalid argument throws {@link IllegalArgumentException}, and a null argument {@link NullPointerException}.
+ *   <li>Some state errors, such as an interrupted wait, throw a plain {@link IllegalStateException}. Catch that
+ *       superclass to handle all of them.
+ *   <li>An operation that needs real time, such as {@link ClusterClock#freeze()}, throws
+ *       {@link UnsupportedOperationException} in virtual time.
+ * </ul>
  *
  * @since 0.1.0
  */

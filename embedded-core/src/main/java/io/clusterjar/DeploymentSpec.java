@@ -6,6 +6,7 @@ import io.clusterjar.launch.ClusterShape;
 import io.clusterjar.launch.Formation;
 import io.clusterjar.launch.LaunchSpec;
 import io.clusterjar.launch.Launcher;
+import io.clusterjar.launch.Place;
 import io.clusterjar.launch.StandaloneShape;
 import io.clusterjar.launch.process.NotAllowedException;
 import io.clusterjar.launch.process.ProcessShape;
@@ -153,6 +154,9 @@ public final class DeploymentSpec {
         KeyRing ring = needsCertificates() ? KeyRing.make(hosts()) : null;
         try {
             LaunchSpec all = complete(true);
+            if (ring != null) {
+                StartChecks.requireNoCertificateFiles(all);
+            }
             LaunchSpec known = ring == null ? all : all.with(config -> show(ring, config));
             return start(
                     known,
@@ -172,6 +176,9 @@ public final class DeploymentSpec {
         requireFit(real);
         boolean external = real == NodeEngine.EXTERNAL;
         LaunchSpec servers = external ? RealServers.running(launch, shape, engine) : RealServers.in(launch);
+        if (external) {
+            StartChecks.requirePorts(launch, servers);
+        }
         Formation formation = external
                 ? members -> {} // they are what they are
                 : cluster ? new ProcessShape(shape, new SeededRandom(LiveWorld.drawSeed())) : formation();
@@ -195,6 +202,9 @@ public final class DeploymentSpec {
                 throw EngineLimitException.embeddedOnly(what, real);
             }
         });
+        if (real == NodeEngine.PROCESS) {
+            StartChecks.requireNoAddressParameters(config());
+        }
     }
 
     private LaunchSpec complete(boolean live) {
@@ -242,6 +252,7 @@ public final class DeploymentSpec {
 
     private RedisDeployment start(LaunchSpec known, Formation formation, World world, @Nullable Tls tls) {
         try {
+            checkFiles(known, world);
             Launcher launcher = Launcher.start(known, world, formation);
             try {
                 RedisDeployment deployment = front(launcher, tls);
@@ -260,18 +271,35 @@ public final class DeploymentSpec {
         }
     }
 
+    /** Closes the runtime if a check fails, because no launcher owns it yet. */
+    private void checkFiles(LaunchSpec known, World world) {
+        try {
+            if (known.places().get(0).kind() != Place.Kind.EXTERNAL) {
+                StartChecks.checkFiles(known, shape.replicasPerMaster() > 0);
+            }
+        } catch (RuntimeException e) {
+            world.close();
+            known.disks().end();
+            throw e;
+        }
+    }
+
     private RedisDeployment front(Launcher launcher, @Nullable Tls tls) {
         if (sentinels != null) {
             return new EmbeddedSentinel(launcher, tls, sentinels);
         }
-        return cluster ? new EmbeddedCluster(launcher, tls) : new EmbeddedRedis(launcher, tls);
+        return cluster ? new EmbeddedCluster(launcher, tls) : new EmbeddedRedis(launcher, tls, standaloneShape());
     }
 
     private Formation formation() {
         if (sentinels != null) {
             return sentinels.shape();
         }
-        return cluster ? shape : new StandaloneShape(shape.masters(), shape.replicasPerMaster());
+        return cluster ? shape : standaloneShape();
+    }
+
+    private StandaloneShape standaloneShape() {
+        return new StandaloneShape(shape.masters(), shape.replicasPerMaster());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.launch.Launcher;
+import io.clusterjar.launch.Member;
 import io.clusterjar.net.Address;
 import io.clusterjar.node.NodeFacts;
 import io.clusterjar.slot.SlotSet;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -296,13 +298,6 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     // ---- how it stands
 
-    @Override
-    boolean clusterOk() {
-        List<ClusterNode> running =
-                nodes().stream().filter(ClusterNode::isRunning).toList();
-        return !running.isEmpty() && running.stream().allMatch(ClusterNode::isClusterOk);
-    }
-
     /**
      * Clients are not told of a replica that has nothing of its master's stream yet: its data may still be loading.
      * Slots may be on their way, where nodes go on with what they began in an earlier life.
@@ -324,7 +319,31 @@ public final class EmbeddedCluster extends RedisDeployment {
 
     @Override
     boolean converged() {
-        return agreed() && nodes().stream().noneMatch(node -> node.member().hasOpenSlots()) && replicated();
+        return agreed()
+                && nodes().stream().noneMatch(node -> node.member().hasOpenSlots())
+                && replicated()
+                && nodes().stream().noneMatch(this::isFailoverPending);
+    }
+
+    /**
+     * Returns whether a node that is down or paused still owns slots, and the cluster has yet to detect the failure or
+     * to promote a replica. Requires that the running nodes agree on the slot owners.
+     */
+    private boolean isFailoverPending(ClusterNode owner) {
+        if (owner.isRunning()) {
+            return false;
+        }
+        List<ClusterNode> running =
+                nodes().stream().filter(ClusterNode::isRunning).toList();
+        Member observer = running.get(0).member();
+        boolean ownsSlots = owner.slots().stream()
+                .flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()))
+                .anyMatch(slot ->
+                        observer.ownerOf(slot).filter(owner.member()::isAt).isPresent());
+        return ownsSlots
+                && running.stream()
+                        .anyMatch(
+                                node -> !node.seesFailed(owner) || node.master().equals(Optional.of(owner)));
     }
 
     /** Whether nodes run, and all that do serve, suspect none of each other, and see the same owner of every slot. */

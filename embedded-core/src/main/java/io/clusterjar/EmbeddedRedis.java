@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.Launcher;
+import io.clusterjar.launch.StandaloneShape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class EmbeddedRedis extends RedisDeployment {
-    EmbeddedRedis(Launcher launcher, @Nullable Tls tls) {
+    private final StandaloneShape shape;
+
+    EmbeddedRedis(Launcher launcher, @Nullable Tls tls, StandaloneShape shape) {
         super(launcher, tls);
+        this.shape = shape;
     }
 
     /** Says what to start. */
@@ -71,8 +75,21 @@ public final class EmbeddedRedis extends RedisDeployment {
     }
 
     @Override
-    boolean clusterOk() {
-        return true;
+    void requireKeyIdentifiesMaster(String key) {
+        requireSingleMaster("key \"" + key + "\"");
+    }
+
+    @Override
+    void requireSlotIdentifiesMaster(int slot) {
+        requireSingleMaster("slot " + slot);
+    }
+
+    private void requireSingleMaster(String subject) {
+        if (shape.masters() > 1) {
+            throw new ClusterjarException(
+                    "The master of " + subject + " is ambiguous: the deployment has " + shape.masters()
+                            + " independent masters. Select a node with node(index) and use await().node(..)");
+        }
     }
 
     @Override
@@ -82,7 +99,20 @@ public final class EmbeddedRedis extends RedisDeployment {
 
     @Override
     boolean converged() {
-        return masterOrNull("") != null && nodes().stream().noneMatch(EmbeddedRedis::hasLostItsMaster) && replicated();
+        return masterOrNull("") != null
+                && everyGroupHasRunningNode()
+                && nodes().stream().noneMatch(EmbeddedRedis::hasLostItsMaster)
+                && replicated();
+    }
+
+    /** A group consists of an initial master and its initial replicas. */
+    private boolean everyGroupHasRunningNode() {
+        long groups = nodes().stream()
+                .filter(ClusterNode::isRunning)
+                .mapToInt(node -> shape.groupOf(node.member().index()))
+                .distinct()
+                .count();
+        return groups == shape.masters();
     }
 
     private static boolean hasLostItsMaster(ClusterNode node) {

@@ -190,8 +190,11 @@ public final class EmbeddedSentinel extends RedisDeployment {
     }
 
     @Override
-    boolean clusterOk() {
-        return true;
+    void requireSlotIdentifiesMaster(int slot) {
+        if (names.size() > 1) {
+            throw new ClusterjarException("The master of slot " + slot + " is ambiguous: the sentinels monitor " + names
+                    + ". Use masterOf(name)");
+        }
     }
 
     @Override

@@ -28,6 +28,13 @@ public final class EngineLimitException extends ClusterjarException {
                         + describe(NodeEngine.EXTERNAL));
     }
 
+    /** Reports that server processes cannot be told apart because the machine lacks a loopback address. */
+    static EngineLimitException missingLoopbackAddress(String address) {
+        return new EngineLimitException("Network faults with engine PROCESS need one loopback address per node, but "
+                + address + " is not a local address. Add the addresses (on macOS: sudo ifconfig lo0 alias " + address
+                + ") before the deployment starts, or use engine EMBEDDED");
+    }
+
     private static String describe(NodeEngine present) {
         return switch (present) {
             case EMBEDDED -> "in it";

@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.Launcher;
+import io.clusterjar.launch.process.SourceAddresses;
 import io.clusterjar.net.virtual.Endpoints;
 import io.clusterjar.net.virtual.Links;
 import io.clusterjar.net.virtual.Rule;
@@ -16,6 +17,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The network of a deployment, and what a test does to it. It carries everything: the clients' connections, the cluster
@@ -32,6 +34,9 @@ public final class Network {
 
     private final RedisDeployment deployment;
     private final VirtualNetwork network;
+
+    /** Tests replace this to emulate a machine on which only 127.0.0.1 is local. */
+    Predicate<String> isLocalAddress = SourceAddresses::isLocal;
 
     Network(RedisDeployment deployment, VirtualNetwork network) {
         this.deployment = deployment;
@@ -207,6 +212,12 @@ public final class Network {
     private void checkOurs() {
         deployment.checkOpen();
         deployment.requireOwn("a fault of the network");
+        if (deployment.engine() == NodeEngine.PROCESS) {
+            SourceAddresses.firstMissing(deployment.nodes().size(), isLocalAddress)
+                    .ifPresent(address -> {
+                        throw EngineLimitException.missingLoopbackAddress(address);
+                    });
+        }
     }
 
     /** The names of endpoints, all of this deployment. */

@@ -261,11 +261,11 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * Whether every running replica of a running master has all that its master has now; {@link Await#replicated} waits
-     * for it.
+     * Returns whether at least one Redis node is running and every running replica of a running master has caught up
+     * with it. {@link Await#replicated} waits for this condition.
      */
     public boolean isReplicated() {
-        return query(this::replicated);
+        return query(this::runningAndReplicated);
     }
 
     /**
@@ -291,7 +291,21 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     abstract @Nullable ClusterNode masterOfSlotOrNull(int slot);
 
-    abstract boolean clusterOk();
+    /** Throws if {@link #masterOrNull} would have to guess between independent masters. */
+    void requireKeyIdentifiesMaster(String key) {}
+
+    /** Throws if {@link #masterOfSlotOrNull} would have to guess between independent masters. */
+    void requireSlotIdentifiesMaster(int slot) {}
+
+    boolean clusterOk() {
+        List<ClusterNode> running =
+                nodes.stream().filter(ClusterNode::isRunning).toList();
+        return !running.isEmpty() && running.stream().allMatch(ClusterNode::isClusterOk);
+    }
+
+    boolean runningAndReplicated() {
+        return nodes.stream().anyMatch(ClusterNode::isRunning) && replicated();
+    }
 
     abstract boolean converged();
 

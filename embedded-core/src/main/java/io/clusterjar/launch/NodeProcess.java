@@ -45,6 +45,11 @@ final class NodeProcess implements NodeLife, FaultyDisk.Owner {
     }
 
     @Override
+    public byte @Nullable [] readFile(String path) {
+        return HostFiles.around(member.disk()).readShared(path);
+    }
+
+    @Override
     public void waits(long durationMs) {
         sleep(durationMs);
     }

@@ -40,7 +40,7 @@ public record StandaloneShape(int masters, int replicas) implements Formation {
     }
 
     /** Which of the first masters the node at {@code index} began with. */
-    private int groupOf(int index) {
+    public int groupOf(int index) {
         return index < masters || replicas == 0 ? index : (index - masters) / replicas;
     }
 

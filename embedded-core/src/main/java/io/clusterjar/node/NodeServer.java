@@ -54,7 +54,8 @@ record NodeServer(
 
     @Override
     public byte @Nullable [] readFile(String name) {
-        return life.isProcess() ? life.readFile(name) : disk.read(name);
+        byte[] own = life.isProcess() ? null : disk.read(name);
+        return own != null ? own : life.readFile(name);
     }
 
     @Override

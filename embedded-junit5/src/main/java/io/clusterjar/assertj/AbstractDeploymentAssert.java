@@ -19,8 +19,11 @@ public abstract class AbstractDeploymentAssert<
         super(actual, selfType);
     }
 
-    /** Every running replica of a running master has all that its master has. */
+    /** Verifies that a node is running and that every running replica of a running master has caught up with it. */
     public SELF hasReplicated() {
+        holds(
+                checked().nodes().stream().anyMatch(ClusterNode::isRunning),
+                "a running node, but all are down or paused");
         return holds(checked().isReplicated(), "every running replica to have all that its master has");
     }
 

@@ -31,7 +31,7 @@ public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, Embed
 
     /**
      * The cluster is whole: all running nodes agree on the owner of every slot, say {@code cluster_state:ok}, and
-     * suspect no running node; no slot is open, and replicas have all that their masters have.
+     * suspect no running node; no slot is open, no failover is pending, and replicas have all that their masters have.
      */
     public ClusterAssert hasConverged() {
         return holds(checked().isConverged(), "all nodes to agree, and replicas to have all that their masters have");

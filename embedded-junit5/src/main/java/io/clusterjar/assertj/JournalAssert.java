@@ -38,8 +38,15 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
         super(actual, JournalAssert.class);
     }
 
-    /** Speaks of requests to this node only from now on. */
+    /**
+     * Restricts the following assertions to the requests that {@code node} received.
+     *
+     * @throws IllegalArgumentException if the node belongs to another deployment
+     */
     public JournalAssert node(ClusterNode node) {
+        if (node.deployment() != checked().deployment()) {
+            throw new IllegalArgumentException("node=" + node.name() + " belongs to another deployment");
+        }
         scope = entry -> entry.node() == node;
         who = node.name();
         return this;

@@ -160,9 +160,10 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
         return false;
     }
 
-    /** It holds so many keys, in all databases. */
+    /** Verifies that the node is not down and holds {@code count} keys in all databases. */
     public NodeAssert hasKeyCount(long count) {
-        long keys = checked().keyCount();
+        holds(checked().state() != NodeState.DOWN, actual + " to hold " + count + " keys, but it is down");
+        long keys = actual.keyCount();
         return holds(keys == count, actual + " to hold " + count + " keys, but it holds " + keys);
     }
 

@@ -32,14 +32,13 @@ final class ProcessNode extends AskedNode {
     /** How often others look again who wait for something: a server's own timers send nothing. */
     private static final long LOOK_EVERY_MS = 20;
 
-    private static final int NODES_PER_NET = 250;
-    private static final String NODES_FILE = "nodes.conf";
-
     private final Processes processes;
     private final NodePorts ports;
     private final NodeLife life;
     private final HiddenServer server;
     private final String source;
+    private final String nodesFileName;
+    private final String aclFileName;
     private final Address address;
     private final @Nullable Address bus;
 
@@ -70,7 +69,9 @@ final class ProcessNode extends AskedNode {
         this.ports = ports;
         this.life = life;
         server = new HiddenServer(processes, config, ports.disk());
-        source = "127.1." + number / NODES_PER_NET + "." + (number % NODES_PER_NET + 1);
+        source = SourceAddresses.of(number);
+        nodesFileName = config.text(ConfigKey.CLUSTER_CONFIG_FILE);
+        aclFileName = config.text(ConfigKey.ACLFILE);
         Net net = ports.net();
         this.address = net.listen(Door.ofClients(address), this::takeClient).address();
         bus = config.flag(ConfigKey.CLUSTER_ENABLED)
@@ -176,12 +177,23 @@ final class ProcessNode extends AskedNode {
             server.wipe();
         }
         if (first != null && first.nodesFile.length > 0) {
-            ports.disk().replace(NODES_FILE, first.nodesFile);
+            ports.disk().replace(nodesFileName, first.nodesFile);
         }
+        copySharedAclFile();
         server.start(this::parameters);
         nudges = first != null && first.hasReplicas;
         if (next == null) {
             next = ports.timers().after(LOOK_EVERY_MS, this::watch);
+        }
+    }
+
+    /** The server runs in its own directory, and ACL SAVE must not overwrite the user's file. */
+    private void copySharedAclFile() {
+        if (!aclFileName.isEmpty() && ports.disk().read(aclFileName) == null) {
+            byte[] shared = life.readFile(aclFileName);
+            if (shared != null) {
+                ports.disk().replace(aclFileName, shared);
+            }
         }
     }
 
@@ -193,7 +205,6 @@ final class ProcessNode extends AskedNode {
         Address announced = bus;
         if (announced != null) {
             lines.addAll(List.of(
-                    "cluster-config-file " + NODES_FILE,
                     "cluster-port " + busPort,
                     "cluster-announce-ip " + address.host(),
                     "cluster-announce-port " + address.port(),

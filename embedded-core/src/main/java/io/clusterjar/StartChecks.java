@@ -1,0 +1,93 @@
+package io.clusterjar;
+
+import io.clusterjar.base.Bytes;
+import io.clusterjar.base.LazyLogger;
+import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ServerConfig;
+import io.clusterjar.launch.HostFiles;
+import io.clusterjar.launch.LaunchSpec;
+import io.clusterjar.launch.Place;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Locale;
+
+/** Checks that run before a deployment starts, so that no setting or file is ignored silently. */
+final class StartChecks {
+    /** Parameters that engine PROCESS sets itself to route all traffic through the deployment's network. */
+    private static final List<ConfigKey> SET_FOR_PROCESSES = List.of(
+            ConfigKey.BIND,
+            ConfigKey.REPLICA_ANNOUNCE_IP,
+            ConfigKey.REPLICA_ANNOUNCE_PORT,
+            ConfigKey.CLUSTER_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_IP,
+            ConfigKey.CLUSTER_ANNOUNCE_PORT,
+            ConfigKey.CLUSTER_ANNOUNCE_BUS_PORT);
+
+    private static final List<ConfigKey> SET_FOR_GENERATED_CERTIFICATES =
+            List.of(ConfigKey.TLS_CERT_FILE, ConfigKey.TLS_KEY_FILE, ConfigKey.TLS_CA_CERT_FILE);
+
+    private StartChecks() {}
+
+    /** Logs a warning for each missing or misplaced file, and rejects an ACL file that locks out the replicas. */
+    static void checkFiles(LaunchSpec launch, boolean hasReplicas) {
+        HostFiles files = new HostFiles(launch.disks());
+        for (String warning : files.warnings(launch.places())) {
+            LazyLogger.of(StartChecks.class).log(Level.WARNING, launch.name() + ": " + warning);
+        }
+        Place first = launch.places().get(0);
+        if (hasReplicas && first.config().text(ConfigKey.MASTERAUTH).isEmpty()) {
+            byte[] aclFile = files.readAclFile(first);
+            if (aclFile != null && Bytes.text(aclFile).lines().anyMatch(StartChecks::restrictsDefaultUser)) {
+                throw new IllegalArgumentException("aclfile=" + first.config().text(ConfigKey.ACLFILE)
+                        + " requires authentication, but masterauth is empty, so replicas cannot connect."
+                        + " Set masterauth, and masteruser for a user other than default");
+            }
+        }
+    }
+
+    private static boolean restrictsDefaultUser(String line) {
+        List<String> rules = List.of(line.strip().toLowerCase(Locale.ROOT).split(" +"));
+        return line.strip().matches("user default( .*)?") && !(rules.contains("on") && rules.contains("nopass"));
+    }
+
+    /** Rejects certificate files that the generated certificates would replace. */
+    static void requireNoCertificateFiles(LaunchSpec launch) {
+        for (Place place : launch.places()) {
+            for (ConfigKey key : SET_FOR_GENERATED_CERTIFICATES) {
+                String file = place.config().text(key);
+                if (!file.isEmpty()) {
+                    throw new IllegalArgumentException(key.configName() + "=" + file + " would have no effect on "
+                            + place.name() + ": tls() generates all certificates unless config(..) sets"
+                            + " tls-cert-file. Set tls-cert-file, tls-key-file and tls-ca-cert-file, or none of them");
+                }
+            }
+        }
+    }
+
+    /** Rejects parameters that engine PROCESS would override. */
+    static void requireNoAddressParameters(ServerConfig config) {
+        ServerConfig defaults = new ServerConfig();
+        for (ConfigKey key : SET_FOR_PROCESSES) {
+            String value = config.text(key);
+            if (!value.equals(defaults.text(key)) && !value.equals("127.0.0.1")) {
+                throw EngineLimitException.embeddedOnly(key.configName() + "=" + value, NodeEngine.PROCESS);
+            }
+        }
+        String nodesFile = config.text(ConfigKey.CLUSTER_CONFIG_FILE);
+        if (nodesFile.contains("/")) { // all processes would share a file outside their directories
+            throw EngineLimitException.embeddedOnly("cluster-config-file=" + nodesFile, NodeEngine.PROCESS);
+        }
+    }
+
+    /** Rejects fixed ports that none of the external servers listens on. */
+    static void requirePorts(LaunchSpec planned, LaunchSpec external) {
+        for (Place place : planned.places()) {
+            int port = place.address().port();
+            if (port != 0
+                    && external.places().stream()
+                            .noneMatch(server -> server.address().port() == port)) {
+                throw EngineLimitException.ownOnly("port=" + port);
+            }
+        }
+    }
+}
