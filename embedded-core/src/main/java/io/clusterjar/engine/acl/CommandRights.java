@@ -3,13 +3,12 @@ package io.clusterjar.engine.acl;
 import io.clusterjar.command.AclCategory;
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.protocol.Args;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Which commands may be run: a bit for each, and the words that allow a command only with them. */
@@ -22,10 +21,12 @@ final class CommandRights {
 
     private final RuledCommands table;
     private final long[] allowed = new long[RuledCommand.LIMIT / Long.SIZE];
-    /** Commands that may be run if one of these words follows them. Never iterated; the lists are never changed. */
-    private final Map<RuledCommand, List<String>> firstWords = new HashMap<>(0);
-    /** What was said since all were allowed, or none. */
-    private final List<String> rules = new ArrayList<>();
+    /** Commands that are allowed with one of these first arguments. */
+    private final Map<RuledCommand, Set<String>> firstWords = new LinkedHashMap<>();
+    /** The rules since the last {@code +@all} or {@code -@all} in order, each by its text after the sign. */
+    private Map<String, String> rules = new LinkedHashMap<>();
+    /** The keys of {@link #rules}, sorted so that the subcommands of a command form a range. */
+    private final TreeSet<String> ruleNames = new TreeSet<>();
 
     private boolean any;
     /** It began with all commands, those that are not known yet among them. */
@@ -40,8 +41,9 @@ final class CommandRights {
     CommandRights copy() {
         CommandRights copy = new CommandRights(table);
         System.arraycopy(allowed, 0, copy.allowed, 0, allowed.length);
-        copy.firstWords.putAll(firstWords);
-        copy.rules.addAll(rules);
+        firstWords.forEach((command, words) -> copy.firstWords.put(command, new LinkedHashSet<>(words)));
+        copy.rules.putAll(rules);
+        copy.ruleNames.addAll(ruleNames);
         copy.any = any;
         copy.fromAll = fromAll;
         return copy;
@@ -55,7 +57,8 @@ final class CommandRights {
         any = all;
         fromAll = all;
         firstWords.clear();
-        rules.clear();
+        rules = new LinkedHashMap<>();
+        ruleNames.clear();
     }
 
     /** {@code +} or {@code -}, and a command, {@code container|sub}, or a category after its {@code @}. */
@@ -94,9 +97,7 @@ final class CommandRights {
         } else if (Rules.hasBlanks(word) || word.indexOf('"') >= 0 || word.indexOf('\'') >= 0) {
             throw BadRule.syntax(); // Redis takes it, and ends when it has to show it
         } else if (command != null) {
-            Set<String> words = new LinkedHashSet<>(firstWords.getOrDefault(command, List.of()));
-            words.add(Rules.lower(word));
-            firstWords.put(command, List.copyOf(words));
+            firstWords.computeIfAbsent(command, unused -> new LinkedHashSet<>()).add(Rules.lower(word));
         }
         note("+" + Rules.lower(name));
     }
@@ -149,9 +150,12 @@ final class CommandRights {
     /** Keeps the rule, in place of earlier ones about the same command or its parts. */
     private void note(String rule) {
         String name = rule.substring(1);
-        rules.removeIf(
-                old -> old.startsWith(name, 1) && (old.length() == rule.length() || old.charAt(rule.length()) == '|'));
-        rules.add(rule);
+        Set<String> parts = ruleNames.subSet(name + '|', name + (char) ('|' + 1));
+        parts.forEach(rules::remove);
+        parts.clear();
+        rules.remove(name);
+        rules.put(name, rule);
+        ruleNames.add(name);
     }
 
     // ---- verdicts
@@ -169,13 +173,13 @@ final class CommandRights {
                 || command.spec().has(CommandFlag.NO_AUTH)) {
             return true;
         }
-        List<String> words = firstWords.isEmpty() || args.count() < 2 ? null : firstWords.get(command);
+        Set<String> words = firstWords.isEmpty() || args.count() < 2 ? null : firstWords.get(command);
         return words != null && words.stream().anyMatch(word -> args.is(1, word));
     }
 
     /** The rules that make the same rights anew. */
     @Override
     public String toString() {
-        return (fromAll ? "+@all" : "-@all") + (rules.isEmpty() ? "" : " " + String.join(" ", rules));
+        return (fromAll ? "+@all" : "-@all") + (rules.isEmpty() ? "" : " " + String.join(" ", rules.values()));
     }
 }

@@ -8,8 +8,11 @@ import io.clusterjar.command.KeyFlag;
 import io.clusterjar.engine.acl.Denial.Reason;
 import io.clusterjar.protocol.Args;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * A part of a user's rights that stands for itself: commands, and the keys and channels on which they may be run. A
@@ -42,6 +45,11 @@ public final class Selector {
     private final CommandRights commands;
     private final List<KeyPattern> keys = new ArrayList<>();
     private final List<byte[]> channels = new ArrayList<>();
+    /** The position of each pattern in {@link #keys}. Never iterated. */
+    private Map<String, Integer> keyPositions = new HashMap<>();
+    /** The patterns in {@link #channels}. */
+    private Set<String> channelPatterns = new LinkedHashSet<>();
+
     private boolean anyKey;
     private boolean anyChannel;
 
@@ -60,6 +68,8 @@ public final class Selector {
         Selector copy = new Selector(commands.copy(), anyChannel);
         copy.keys.addAll(keys);
         copy.channels.addAll(channels);
+        copy.keyPositions.putAll(keyPositions);
+        copy.channelPatterns.addAll(channelPatterns);
         copy.anyKey = anyKey;
         return copy;
     }
@@ -92,11 +102,13 @@ public final class Selector {
     private void allKeys(boolean all) {
         anyKey = all;
         keys.clear();
+        keyPositions = new HashMap<>();
     }
 
     private void allChannels(boolean all) {
         anyChannel = all;
         channels.clear();
+        channelPatterns = new LinkedHashSet<>();
     }
 
     /** {@code %R~}, {@code %W~} or {@code %RW~}, in any case and order, and the pattern. */
@@ -126,21 +138,19 @@ public final class Selector {
         requirePattern(anyKey, "allkeys", "resetkeys", "patterns");
         requireNoBlanks(pattern);
         byte[] glob = Bytes.latin1(pattern);
-        for (int i = 0; i < keys.size(); i++) {
-            if (Arrays.equals(keys.get(i).glob, glob)) {
-                keys.set(i, new KeyPattern(glob, keys.get(i).access | access));
-                return;
-            }
+        Integer position = keyPositions.putIfAbsent(pattern, keys.size());
+        if (position == null) {
+            keys.add(new KeyPattern(glob, access));
+        } else {
+            keys.set(position, new KeyPattern(glob, keys.get(position).access | access));
         }
-        keys.add(new KeyPattern(glob, access));
     }
 
     private void addChannels(String pattern) {
         requirePattern(anyChannel, "allchannels", "resetchannels", "channels");
         requireNoBlanks(pattern);
-        byte[] glob = Bytes.latin1(pattern);
-        if (channels.stream().noneMatch(known -> Arrays.equals(known, glob))) {
-            channels.add(glob);
+        if (channelPatterns.add(pattern)) {
+            channels.add(Bytes.latin1(pattern));
         }
     }
 
@@ -236,11 +246,11 @@ public final class Selector {
     }
 
     private boolean mayHear(Args args, int word, boolean pattern) {
+        if (pattern) {
+            return channelPatterns.contains(args.text(word));
+        }
         for (int i = 0; i < channels.size(); i++) {
-            byte[] glob = channels.get(i);
-            if (pattern
-                    ? Bytes.equal(glob, args.buffer(), args.offset(word), args.length(word))
-                    : matches(glob, args, word)) {
+            if (matches(channels.get(i), args, word)) {
                 return true;
             }
         }
@@ -250,8 +260,9 @@ public final class Selector {
     /** Whether it allows {@code channel}; a pattern of channels is allowed only where it is in the rules itself. */
     boolean mayHear(byte[] channel, boolean pattern) {
         return anyChannel
-                || channels.stream()
-                        .anyMatch(glob -> pattern ? Arrays.equals(glob, channel) : Glob.matches(glob, channel));
+                || (pattern
+                        ? channelPatterns.contains(Bytes.text(channel))
+                        : channels.stream().anyMatch(glob -> Glob.matches(glob, channel)));
     }
 
     /** Whether it allows all channels. */
@@ -260,8 +271,8 @@ public final class Selector {
     }
 
     /** The patterns of the channels that it allows, when it does not allow all. */
-    List<byte[]> channels() {
-        return channels;
+    Set<String> channels() {
+        return channelPatterns;
     }
 
     /** Whether it allows all keys to be read. */

@@ -7,7 +7,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +24,15 @@ public final class User {
 
     private final String name;
     private final Users users;
-    private final List<String> passwords = new ArrayList<>(1);
+    private Set<String> passwords = new LinkedHashSet<>();
     private final List<Selector> selectors = new ArrayList<>(1);
     private final FoundKeys found = new FoundKeys();
     private boolean on;
     private boolean needsNoPassword;
     private boolean skipsSanitizing;
     private boolean unrestricted;
+    /** Whether a selector other than the root selector allows everything. Those selectors never change. */
+    private boolean unrestrictedBySelector;
 
     /** One who may nothing and cannot come in. */
     User(String name, Users users) {
@@ -48,15 +53,15 @@ public final class User {
         on = other.on;
         needsNoPassword = other.needsNoPassword;
         skipsSanitizing = other.skipsSanitizing;
-        passwords.clear();
-        passwords.addAll(other.passwords);
+        unrestrictedBySelector = other.unrestrictedBySelector;
+        passwords = new LinkedHashSet<>(other.passwords);
         selectors.clear();
         other.selectors.forEach(selector -> selectors.add(selector.copy()));
         look();
     }
 
     private void look() {
-        unrestricted = selectors.stream().anyMatch(Selector::isUnrestricted);
+        unrestricted = unrestrictedBySelector || selectors.get(0).isUnrestricted();
     }
 
     // ---- rules
@@ -77,7 +82,10 @@ public final class User {
             case "sanitize-payload" -> skipsSanitizing = false;
             case "nopass" -> forgetPasswords(true);
             case "resetpass" -> forgetPasswords(false);
-            case "clearselectors" -> selectors.subList(1, selectors.size()).clear();
+            case "clearselectors" -> {
+                selectors.subList(1, selectors.size()).clear();
+                unrestrictedBySelector = false;
+            }
             case "reset" -> become(new User(name, users));
             default -> {
                 char kind = rule.charAt(0);
@@ -88,7 +96,9 @@ public final class User {
                         throw BadRule.of("The password you are trying to remove from the user does not exist");
                     }
                 } else if (kind == '(' && rule.length() > 1 && rule.endsWith(")")) {
-                    selectors.add(selector(rule.substring(1, rule.length() - 1)));
+                    Selector added = selector(rule.substring(1, rule.length() - 1));
+                    selectors.add(added);
+                    unrestrictedBySelector |= added.isUnrestricted();
                 } else {
                     selectors.get(0).apply(rule);
                 }
@@ -97,14 +107,12 @@ public final class User {
     }
 
     private void forgetPasswords(boolean needsNone) {
-        passwords.clear();
+        passwords = new LinkedHashSet<>();
         needsNoPassword = needsNone;
     }
 
     private void addPassword(String hash) {
-        if (!passwords.contains(hash)) {
-            passwords.add(hash);
-        }
+        passwords.add(hash);
         needsNoPassword = false;
     }
 
@@ -229,10 +237,12 @@ public final class User {
 
     /** Whether everything that {@code before} says of channels he may hear holds for him still. */
     boolean hearsAllOf(User before) {
-        return selectors.stream().anyMatch(Selector::mayHearAny)
-                || before.selectors.stream()
-                        .allMatch(old -> !old.mayHearAny()
-                                && old.channels().stream().allMatch(glob -> mayHear(Bytes.text(glob), true)));
+        if (selectors.stream().anyMatch(Selector::mayHearAny)) {
+            return true;
+        }
+        Set<String> patterns = new HashSet<>();
+        selectors.forEach(selector -> patterns.addAll(selector.channels()));
+        return before.selectors.stream().allMatch(old -> !old.mayHearAny() && patterns.containsAll(old.channels()));
     }
 
     // ---- as text
@@ -250,7 +260,7 @@ public final class User {
 
     /** The SHA-256 of his passwords in hexadecimal digits. */
     public List<String> passwords() {
-        return Collections.unmodifiableList(passwords);
+        return List.copyOf(passwords);
     }
 
     /** His rights; the first selector is what was said outside of brackets. */
