@@ -1,10 +1,11 @@
 package io.clusterjar.cluster;
 
+import io.clusterjar.base.NodeLog;
 import io.clusterjar.election.ElectionTrace;
 import io.clusterjar.gossip.MembershipTrace;
 
 /** Hears what happens to a node as a member of its cluster: suspicions, roles, elections, for logs and time lines. */
-public interface ClusterTrace extends MembershipTrace, ElectionTrace {
+public interface ClusterTrace extends MembershipTrace, ElectionTrace, NodeLog {
     /** Hears nothing. */
     ClusterTrace NONE = new ClusterTrace() {};
 

@@ -7,8 +7,6 @@ import io.clusterjar.command.CommandFlag;
 import io.clusterjar.net.Stream;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.ProtocolError;
-import io.clusterjar.protocol.SecondWords;
-import io.clusterjar.store.Database;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -25,7 +23,7 @@ final class Clients {
     private final Engine engine;
     private final OutputLimits outputLimits;
     private final LongReplies longReplies;
-    private final SecondWords secondWords = new SecondWords();
+    private final KeyPrefetch prefetch = new KeyPrefetch();
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
     ArrayList<Connection> touched = new ArrayList<>();
     /** Takes the place of {@link #touched} while that is gone through; otherwise empty. */
@@ -42,7 +40,7 @@ final class Clients {
 
     Clients(Engine engine) {
         this.engine = engine;
-        outputLimits = new OutputLimits(engine.settings(), engine.time(), engine.stats, engine.memory());
+        outputLimits = new OutputLimits(engine);
         longReplies = new LongReplies(engine, outputLimits);
     }
 
@@ -175,19 +173,7 @@ final class Clients {
 
     /** Has the keys near that the next requests of {@code client} ask for; for how many it need not be asked again. */
     int foresee(Connection client) {
-        Database database = engine.database(client.session.database());
-        if (!database.isLarge()) {
-            return Integer.MAX_VALUE;
-        }
-        if (!client.parser.showNext(secondWords)) {
-            return 0;
-        }
-        int count = secondWords.count();
-        if (count > 1) {
-            database.bringNear(secondWords.buffer(), secondWords.offsets(), secondWords.lengths(), count);
-        }
-        secondWords.letGo();
-        return count > 1 ? count - 1 : Integer.MAX_VALUE; // the first of them is being run
+        return prefetch.run(engine.database(client.session.database()), client.parser);
     }
 
     /** Whether what {@code client} says has to wait: our master's stream, while a command is half done. */
@@ -229,6 +215,7 @@ final class Clients {
 
     void protocolError(Connection client, ProtocolError error) {
         if (client.kind() == Caller.Kind.MASTER) {
+            engine.log().warning(error.text() + " from the master: " + client.describe());
             client.lostTrack = true;
             client.kill(); // its stream is of no use any more; replication connects anew
             return;
@@ -257,6 +244,7 @@ final class Clients {
             client.kill();
         } else if (client.parser.restBytes() > engine.settings().queryBufferLimitBytes
                 && client.kind() != Caller.Kind.MASTER) {
+            engine.log().fault("Closing client that reached max query buffer length: " + client.describe());
             engine.stats.queryLimitDisconnections++;
             client.kill();
         }
@@ -314,6 +302,10 @@ final class Clients {
 
     void checkOutput(Connection client, long queuedBytes) {
         outputLimits.check(client, queuedBytes);
+    }
+
+    OutputLimits outputLimits() {
+        return outputLimits;
     }
 
     /** The replies of this turn, and all that follow, wait until {@link #release}. */
@@ -411,18 +403,25 @@ final class Clients {
         Stream stream = client.stream();
         if (stream == null || client.kind() == Caller.Kind.MASTER || client.hasLeft()) {
             client.out.truncate(0);
+            client.batchStartBytes = 0;
+            if (client.kind() == Caller.Kind.MASTER && client.closeAfterReply) {
+                client.kill();
+            }
             client.forgetIfDone();
             return;
         }
         if (client.kind() == Caller.Kind.REPLICA && length > 0) { // it would take a reply for a part of the stream
             Command last = client.lastCommand;
-            LOG.log(
-                    Level.WARNING,
-                    "Replica generated a reply to command '" + (last == null ? "<unknown>" : last.name())
-                            + "', disconnecting it: " + client.from());
+            engine.log()
+                    .warning("Replica generated a reply to command '" + (last == null ? "<unknown>" : last.name())
+                            + "', disconnecting it: " + client.describe());
             client.kill();
             return;
         }
+        if (outputLimits.closeIfBatchTooLarge(client)) {
+            return;
+        }
+        client.batchStartBytes = Math.max(0, client.batchStartBytes - length);
         if (client.out.isCut() || (length > Memory.SMALL_BYTES && !outputLimits.hasRoom(client, length))) {
             outputLimits.close(client);
             return;

@@ -61,6 +61,13 @@ public final class Connection implements StreamHandler {
     /** How much of what is written for it leaves when held replies do. */
     int heldBytes;
 
+    /** Where the output of the current batch of requests starts in {@link #out}; see {@link OutputLimits}. */
+    int batchStartBytes;
+    /** How many bytes of requests were consumed when the current batch started. */
+    private long batchStartRequestBytes;
+    /** Where the output of the running request starts to be discarded if replies are off when the request ends. */
+    int mutedFromBytes;
+
     boolean resumable;
     boolean closed;
     /** Whether the other side is gone; it is kept while something is to be done that was asked for before. */
@@ -162,6 +169,11 @@ public final class Connection implements StreamHandler {
         clients.run(this, args, again);
         if (!session.inTransaction()) {
             appliedBytes = parser.consumedBytes();
+        }
+        clients.outputLimits().closeIfBatchTooLarge(this);
+        if (parser.consumedBytes() - batchStartRequestBytes >= OutputLimits.REQUEST_BATCH_BYTES) {
+            batchStartRequestBytes = parser.consumedBytes();
+            clients.outputLimits().endBatch(clients.touched);
         }
     }
 
@@ -557,6 +569,14 @@ public final class Connection implements StreamHandler {
     /** What was attached of that type; what {@code maker} makes when there is nothing yet. */
     public <T> T attach(Class<T> type, Supplier<T> maker) {
         return attached.get(type, maker);
+    }
+
+    /** Identifies the client in a log line, with the field names of {@code CLIENT LIST}. */
+    public String describe() {
+        return "id=" + id + " addr=" + from() + " laddr=" + to() + " name=" + session.name() + " qbuf="
+                + queryBufferBytes() + " omem=" + outputBytes() + " cmd="
+                + (lastCommand == null ? "NULL" : lastCommand.name()) + " user="
+                + session.user().name();
     }
 
     @Override

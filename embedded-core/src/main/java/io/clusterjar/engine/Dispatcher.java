@@ -31,6 +31,7 @@ final class Dispatcher {
     private final Stats stats;
     private final List<EngineCall> calls = new ArrayList<>();
     private final Shortage shortage;
+    private final PropagationErrors propagationErrors;
     private final Progress progress = new Progress();
     private @Nullable Connection running;
     private CallListener[] listeners = {};
@@ -58,6 +59,7 @@ final class Dispatcher {
         stats = engine.stats;
         gate = engine.gate();
         shortage = new Shortage(engine);
+        propagationErrors = new PropagationErrors(engine);
     }
 
     void add(CallListener listener) {
@@ -178,12 +180,16 @@ final class Dispatcher {
     void process(Connection client, Args args, boolean again) {
         Command command = commands.find(args);
         if (command == null && isAttack(args)) {
+            engine.log()
+                    .fault("Possible SECURITY ATTACK detected. Client " + client.from()
+                            + " sent a POST or Host: command. Connection aborted.");
             client.kill();
             return;
         }
         Connection outer = running;
         running = client;
         int start = client.out.length();
+        client.mutedFromBytes = start;
         boolean waits = false;
         if (scrutiny != null && scrutiny.meets(client, command, args, again)) {
             waits = client.blocking != null;
@@ -262,11 +268,14 @@ final class Dispatcher {
             command.rejected++;
         }
         errorTo(client, refusal.textFor(exec));
+        if (client.kind() == Caller.Kind.MASTER) {
+            propagationErrors.fromMaster(command, refusal.textFor(exec));
+        }
     }
 
     private void finish(Connection client, @Nullable Command command, Args args, int start, boolean waits) {
         if (client.isMute()) {
-            client.out.truncate(start);
+            client.out.truncate(Math.min(client.mutedFromBytes, client.out.length()));
         }
         int end = client.out.length();
         if (!waits) {
@@ -425,7 +434,12 @@ final class Dispatcher {
         long spentNs = lastCallNs - startNs + (outermost ? spentBeforeNs : 0);
         Blocking wait = request.client().blocking;
         if (outcome != Outcomes.WAITING) { // else it is counted once it has its reply
-            account(request.command(), out, start, spentNs, call.isErrorCounted());
+            boolean failed = account(request.command(), out, start, spentNs, call.isErrorCounted());
+            if (failed
+                    && request.caller().kind() == Caller.Kind.MASTER
+                    && !request.caller().isWithin()) {
+                propagationErrors.fromMaster(request.client().lastCommand, errorText(out, start));
+            }
             for (CallListener listener : listeners) {
                 listener.called(request.client(), request.command(), request.args(), spentNs);
             }
@@ -461,16 +475,28 @@ final class Dispatcher {
         }
     }
 
-    private void account(Command command, RespWriter out, int start, long spentNs, boolean counted) {
+    /** Updates the statistics of a command that has ended. Returns true if its reply is an error. */
+    private boolean account(Command command, RespWriter out, int start, long spentNs, boolean counted) {
         command.calls++;
         command.spent(spentNs, engine.settings().latencyTracking);
         stats.commandsProcessed++;
-        if (out.length() > start && out.buffer()[start] == '-') {
+        boolean failed = out.length() > start && out.buffer()[start] == '-';
+        if (failed) {
             command.failed++;
             if (!counted) {
                 countError(out, start);
             }
         }
+        return failed;
+    }
+
+    /** Returns the text of the error reply at {@code start}, which is the last reply in {@code out}. */
+    static String errorText(RespWriter out, int start) {
+        return Bytes.text(out.buffer(), start + 1, out.length() - start - "-\r\n".length());
+    }
+
+    PropagationErrors propagationErrors() {
+        return propagationErrors;
     }
 
     /** By the word that it begins with, if a blank follows soon; by {@code ERR} else. */

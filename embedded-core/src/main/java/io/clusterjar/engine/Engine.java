@@ -2,6 +2,7 @@ package io.clusterjar.engine;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.base.Memory;
+import io.clusterjar.base.NodeLog;
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.config.ConfigKey;
@@ -81,6 +82,7 @@ public final class Engine implements Net.StreamAcceptor {
     private @Nullable Redirects redirects;
     private Replicator replicator = Replicator.ALONE;
     private Persistence persistence = Persistence.NONE;
+    private NodeLog log = new NodeLog() {};
     private boolean closed;
 
     /**
@@ -236,6 +238,16 @@ public final class Engine implements Net.StreamAcceptor {
     /** Asks {@code persistence} whether clients may write from now on. */
     public void setPersistence(Persistence persistence) {
         this.persistence = persistence;
+    }
+
+    /** Sets the node's log. */
+    public void setLog(NodeLog log) {
+        this.log = log;
+    }
+
+    /** Returns the node's log. */
+    public NodeLog log() {
+        return log;
     }
 
     /** Sends keyspace notifications to {@code publisher} from now on. */

@@ -1,6 +1,7 @@
 package io.clusterjar.engine;
 
 import io.clusterjar.base.Memory;
+import java.util.List;
 
 /**
  * {@code client-output-buffer-limit}: a client that does not read what it asked for is closed. So it is, whatever the
@@ -13,24 +14,59 @@ final class OutputLimits {
     /** What is counted for those who have yet to authenticate: nobody needs a password to fill the memory. */
     private static final int STRANGERS_BYTES = 1024;
 
+    /** How many bytes of requests Redis reads from a client before it sends replies. */
+    static final int REQUEST_BATCH_BYTES = 16 * 1024;
+
+    private final Engine engine;
     private final Settings settings;
     private final NodeTime time;
     private final Stats stats;
     private final Memory memory;
 
-    OutputLimits(Settings settings, NodeTime time, Stats stats, Memory memory) {
-        this.memory = memory;
-        this.settings = settings;
-        this.time = time;
-        this.stats = stats;
+    OutputLimits(Engine engine) {
+        this.engine = engine;
+        memory = engine.memory();
+        settings = engine.settings();
+        time = engine.time();
+        stats = engine.stats;
+    }
+
+    /** Returns the index of the hard limit of the client's class. The soft limit and its seconds follow it. */
+    private static int limitsIndex(Connection client) {
+        return client.kind() == Caller.Kind.REPLICA ? 3 : client.subscriptions() > 0 ? 6 : 0;
+    }
+
+    /**
+     * Closes the client if its output exceeds the hard limit before it is sent. Only the output of the current batch of
+     * requests counts: a node reads more requests at once than Redis, which would have sent the earlier replies by now.
+     *
+     * @return true if the client was closed
+     */
+    boolean closeIfBatchTooLarge(Connection client) {
+        if (client.out.length() - client.batchStartBytes <= UNCOUNTED_BYTES
+                || client.kind() != Caller.Kind.CLIENT
+                || client.closed) {
+            return false;
+        }
+        long hard = settings.outputLimits[limitsIndex(client)];
+        boolean exceeded = hard > 0 && client.outputBytes() - client.batchStartBytes - UNCOUNTED_BYTES > hard;
+        if (exceeded) {
+            close(client);
+        }
+        return exceeded;
+    }
+
+    /** Ends a batch of requests, which may have produced output for any of {@code clients}. */
+    void endBatch(List<Connection> clients) {
+        for (int i = 0; i < clients.size(); i++) { // closing a client may add others
+            Connection client = clients.get(i);
+            closeIfBatchTooLarge(client);
+            client.batchStartBytes = client.out.length();
+        }
     }
 
     void check(Connection client, long queuedBytes) {
-        int at =
-                switch (client.kind()) {
-                    case REPLICA -> 3;
-                    default -> client.subscriptions() > 0 ? 6 : 0;
-                };
+        int at = limitsIndex(client);
         long[] limits = settings.outputLimits;
         long hard = limits[at];
         if (client.kind() == Caller.Kind.REPLICA && hard > 0) {
@@ -73,6 +109,9 @@ final class OutputLimits {
     }
 
     void close(Connection client) {
+        engine.log()
+                .fault("Client " + client.describe()
+                        + " scheduled to be closed ASAP for overcoming of output buffer limits.");
         stats.outputLimitDisconnections++;
         client.kill();
     }

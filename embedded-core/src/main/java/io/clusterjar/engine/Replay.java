@@ -1,6 +1,5 @@
 package io.clusterjar.engine;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.RespWriter;
@@ -30,25 +29,37 @@ public final class Replay implements AutoCloseable {
     }
 
     /**
-     * Does what {@code words} say, which are a command that this node {@link #knows}.
+     * Executes a command that this node {@link #knows}. A failure is counted and logged.
      *
-     * @return what was wrong with it, or null: a log holds only what once succeeded
+     * @param inTransaction whether the AOF has the command between {@code MULTI} and {@code EXEC}
+     * @throws PropagationPanic if the command fails and {@code propagation-error-behavior} is {@code panic}
      */
-    public @Nullable String run(Args words) {
+    public void run(Args words, boolean inTransaction) {
         Command command = engine.commands().find(words);
         if (command == null) {
             throw new IllegalArgumentException("no command: " + words.text(0));
         }
+        String error = execute(command, words);
+        if (error != null) {
+            if (!call.isErrorCounted()) {
+                engine.innerCalls().refused(null, error);
+            }
+            engine.dispatcher().propagationErrors().fromAof(inTransaction ? "exec" : command.name(), error);
+        }
+    }
+
+    /** Returns the error reply, or null if the command succeeded. */
+    private @Nullable String execute(Command command, Args words) {
+        call.request().set(reader.caller, command, words, false);
+        call.begin(false);
         if (!command.takes(words.count())) {
             return Refusal.arity(command).textFor(false);
         }
         RespWriter out = reader.out;
-        call.request().set(reader.caller, command, words, false);
-        call.begin(false);
         try {
             command.run(call);
             call.settle();
-            return out.length() > 0 && out.buffer()[0] == '-' ? Bytes.text(out.buffer(), 1, out.length() - 3) : null;
+            return out.length() > 0 && out.buffer()[0] == '-' ? Dispatcher.errorText(out, 0) : null;
         } catch (CommandError e) {
             return e.text();
         } finally {

@@ -8,11 +8,10 @@ public final class ReplyMode {
 
     ReplyMode() {}
 
-    /** All replies from now on. */
+    /** Turns replies on. A {@code SKIP} earlier in the same transaction still applies to the next request. */
     public void on() {
         off = false;
         skip = false;
-        skipNext = false;
     }
 
     /** As at first; but who wanted no reply to the command that runs gets none, though it is {@code RESET}. */

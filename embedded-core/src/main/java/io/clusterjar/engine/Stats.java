@@ -40,6 +40,8 @@ public final class Stats {
     public long evictedClients;
     /** Error replies. */
     public long errorReplies;
+    /** Commands from the master or the AOF that failed. */
+    public long unexpectedErrorReplies;
     /** Full synchronisations given. */
     public long syncFull;
     /** Partial synchronisations given. */
@@ -190,6 +192,7 @@ public final class Stats {
         evictedKeys = 0;
         evictedClients = 0;
         errorReplies = 0;
+        unexpectedErrorReplies = 0;
         syncFull = 0;
         syncPartialOk = 0;
         syncPartialErr = 0;

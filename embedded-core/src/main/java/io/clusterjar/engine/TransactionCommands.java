@@ -6,6 +6,7 @@ import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 import io.clusterjar.engine.acl.Denial;
+import io.clusterjar.protocol.RespWriter;
 
 /** Transactions: {@code MULTI}, {@code EXEC}, {@code DISCARD}, {@code WATCH}, {@code UNWATCH}. */
 final class TransactionCommands implements CommandGroup {
@@ -81,16 +82,38 @@ final class TransactionCommands implements CommandGroup {
         }
         engine.watches().unwatch(client);
         try {
-            call.reply().array(transaction.queue().size());
-            for (Transaction.Queued queued : transaction.queue()) {
-                if (isStillAllowed(call, queued)) {
-                    call.run(call.caller(), queued.command(), queued.args());
-                }
-            }
+            runQueue(call, transaction);
         } finally { // also when memory runs out between two: what has run must not run again
             engine.watches().discard(client);
         }
         return call.reply().done();
+    }
+
+    /**
+     * Runs the queued commands. A queued {@code CLIENT REPLY} takes effect in the middle of the reply, so the client
+     * receives only the parts that were written while replies were on.
+     */
+    private static void runQueue(EngineCall call, Transaction transaction) {
+        Connection client = call.connection();
+        RespWriter out = client.out;
+        int mutedFrom = out.length();
+        call.reply().array(transaction.queue().size());
+        for (Transaction.Queued queued : transaction.queue()) {
+            boolean wasMute = client.isMute();
+            int start = out.length();
+            if (isStillAllowed(call, queued)) {
+                call.run(call.caller(), queued.command(), queued.args());
+            }
+            if (!wasMute) {
+                mutedFrom = out.length();
+            } else if (!client.isMute()) {
+                System.arraycopy(out.buffer(), start, out.buffer(), mutedFrom, out.length() - start);
+                out.truncate(out.length() - (start - mutedFrom));
+            }
+        }
+        if (client.isMute()) {
+            client.mutedFromBytes = mutedFrom;
+        }
     }
 
     /** Rules may have changed since the command was queued: then its reply says so. */

@@ -82,6 +82,13 @@ final class EventTrace implements ResidentTrace {
     }
 
     @Override
+    public void log(Severity severity, String text) {
+        if (severity != Severity.PROGRESS) {
+            LOG.log(severity == Severity.WARNING ? Level.WARNING : Level.DEBUG, () -> node + ": " + text);
+        }
+    }
+
+    @Override
     public void onElectionScheduled(long delayMs, int rank, long offset) {
         tell("election-scheduled");
         recorder.record(EventKind.ELECTION_SCHEDULED, node, null, delayMs, rank, offset);

@@ -93,6 +93,9 @@ final class MasterLink implements StreamHandler {
         /** The master goes on where this node stopped. {@code newId} is null when its history has kept its name. */
         void onContinue(@Nullable String newId);
 
+        /** The link is in sync, after a partial or a full resynchronization. */
+        default void onConnected() {}
+
         /** A snapshot will come; until it is here, the data are those of before. */
         void onFullSynchronisation();
 
@@ -443,6 +446,7 @@ final class MasterLink implements StreamHandler {
             wasConnected = true;
             String newId = words.length > 1 && words[1].length() == MARK_BYTES ? words[1] : null;
             owner.onContinue(newId);
+            owner.onConnected();
         } else if (text.startsWith("-NOMASTERLINK") || text.startsWith("-LOADING")) {
             drop("master " + master + " cannot serve yet: " + text);
         } else if (owner.handsOver()) {
@@ -513,6 +517,7 @@ final class MasterLink implements StreamHandler {
         }
         state = State.CONNECTED;
         wasConnected = true;
+        owner.onConnected();
         if (awaited) {
             send("REPLCONF", "ACK", Long.toString(masterOffset));
         }

@@ -8,7 +8,6 @@ import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.saving.Loading;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.Net;
-import io.clusterjar.persistence.RdbLoader;
 import io.clusterjar.persistence.Source;
 import io.clusterjar.persistence.Spool;
 import io.clusterjar.protocol.RespWriter;
@@ -283,7 +282,7 @@ final class ReplicaSide implements MasterLink.Owner {
 
     @Override
     public void onSnapshot(Source rdb, @Nullable String id, long offset, MasterLink.Loaded whenLoaded) {
-        Loading.Manner manner = manner(id);
+        Loading.Manner manner = SnapshotLoading.manner(replication, id);
         if (manner == Loading.Manner.IN_PLACE) {
             canContinue = false; // until here the old data are there, and their history can be gone on with
             replication.replicas().disconnectAll();
@@ -298,34 +297,23 @@ final class ReplicaSide implements MasterLink.Owner {
             replication.replicas().disconnectAll();
             replication.history().adopt(id, offset, replication.config().number(ConfigKey.REPL_BACKLOG_SIZE));
             replication.engine().dataReceived();
-            streamDb = selected(loaded);
+            streamDb = SnapshotLoading.streamDatabase(replication, loaded);
             fullSyncs++;
             canContinue = id != null;
             whenLoaded.onLoaded(true);
         });
     }
 
-    /** {@code repl-diskless-load}; clients are served old data as long as they are of the same history. */
-    private Loading.Manner manner(@Nullable String id) {
-        if (!replication.config().text(ConfigKey.REPL_DISKLESS_LOAD).equals("swapdb")) {
-            return Loading.Manner.IN_PLACE;
-        }
-        return replication.history().id().equalsIgnoreCase(id) ? Loading.Manner.SERVING : Loading.Manner.BESIDE;
-    }
-
-    /** The database that the stream goes on in. */
-    private int selected(RdbLoader loaded) {
-        try {
-            int index = Integer.parseInt(loaded.auxiliary().getOrDefault("repl-stream-db", "0"));
-            return index > 0 && index < replication.engine().databases().count() ? index : 0;
-        } catch (NumberFormatException e) {
-            return 0; // the stream begins with a SELECT then
-        }
-    }
-
     @Override
     public void finishLoading() {
         replication.loader().finish();
+    }
+
+    @Override
+    public void onConnected() {
+        if (link != null) {
+            applier(link); // the master is a client from now on, even if it sends nothing
+        }
     }
 
     private Connection applier(MasterLink through) {

@@ -1,6 +1,5 @@
 package io.clusterjar.replication;
 
-import io.clusterjar.cluster.ClusterTrace;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.CloseCause;
@@ -13,6 +12,7 @@ import io.clusterjar.node.RedisNode;
 import io.clusterjar.persistence.MemoryDisk;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.SteppedWorld;
+import io.clusterjar.testing.RecordedLog;
 import io.clusterjar.testing.RespText;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +41,7 @@ final class ReplicationWorld implements AutoCloseable {
         final NodeHost host;
         final RedisNode node;
         final Address address;
+        final RecordedLog log = new RecordedLog();
 
         private Node(String name, String... settings) {
             host = world.host(name);
@@ -69,8 +70,7 @@ final class ReplicationWorld implements AutoCloseable {
                     throw new AssertionError("nobody asked for that");
                 }
             };
-            node = world.call(
-                    host, () -> new RedisNode(ports, config, new Address("127.0.0.1", 0), ClusterTrace.NONE, life));
+            node = world.call(host, () -> new RedisNode(ports, config, new Address("127.0.0.1", 0), log, life));
             host.attach(node::endTurn, failure -> {
                 throw new AssertionError(name, failure);
             });

@@ -19,6 +19,16 @@ final class ServerTrace implements ClusterTrace {
     }
 
     @Override
+    public void log(Severity severity, String text) {
+        log.log(
+                switch (severity) {
+                    case PROGRESS, NOTICE -> ServerLog.Level.NOTICE;
+                    case FAULT, WARNING -> ServerLog.Level.WARNING;
+                },
+                text);
+    }
+
+    @Override
     public void onSuspected(KnownNode node) {
         log.log(ServerLog.Level.DEBUG, "*** NODE " + node.id() + " possibly failing");
     }

@@ -1,7 +1,6 @@
 package io.clusterjar.engine.aof;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.Replay;
 import io.clusterjar.engine.saving.LoadingLog;
@@ -11,16 +10,12 @@ import io.clusterjar.persistence.RdbReader;
 import io.clusterjar.persistence.Source;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.EncodingLimits;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One file of an append-only file, being loaded in pieces: an RDB, if it begins with one, then requests. */
 final class AofPart implements AutoCloseable {
-    private static final Logger LOG = LazyLogger.of(AofPart.class);
-
     private final String path;
     private final Source source;
     private final Engine engine;
@@ -31,7 +26,6 @@ final class AofPart implements AutoCloseable {
     private @Nullable AofReader reader;
     private @Nullable List<Args> transaction;
     private long validBytes;
-    private boolean complained;
 
     /**
      * Has loaded nothing yet.
@@ -119,10 +113,10 @@ final class AofPart implements AutoCloseable {
         } else if (open != null && !words.is(0, "exec")) {
             open.add(words.detach());
         } else if (open != null) {
-            open.forEach(queued -> run(replay, queued));
+            open.forEach(queued -> replay.run(queued, true));
             transaction = null;
         } else {
-            run(replay, words);
+            replay.run(words, false);
         }
         if (transaction == null) {
             validBytes = requests.offset();
@@ -131,20 +125,9 @@ final class AofPart implements AutoCloseable {
 
     private void end(AofReader requests) {
         if (transaction != null) {
-            LOG.log(Level.WARNING, "Revert incomplete MULTI/EXEC transaction from AOF file " + path);
+            engine.log().warning("Revert incomplete MULTI/EXEC transaction in AOF file " + path);
         } else if (!requests.isCut()) {
             validBytes = requests.offset(); // lines that say something about requests may follow the last
-        }
-    }
-
-    private void run(Replay replay, Args words) {
-        String error = replay.run(words);
-        if (error != null && !complained) {
-            complained = true; // once is enough to look for the reason
-            LOG.log(
-                    Level.WARNING,
-                    "a command of the append only file has failed, though it once succeeded: '" + words.text(0) + "': "
-                            + error);
         }
     }
 

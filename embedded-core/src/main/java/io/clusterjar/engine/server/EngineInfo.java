@@ -203,7 +203,7 @@ final class EngineInfo {
                 .add("tracking_total_keys", tracking.keyCount())
                 .add("tracking_total_items", tracking.itemCount())
                 .add("tracking_total_prefixes", tracking.prefixCount())
-                .add("unexpected_error_replies", 0)
+                .add("unexpected_error_replies", stats.unexpectedErrorReplies)
                 .add("total_error_replies", stats.errorReplies)
                 .add("dump_payload_sanitizations", 0)
                 .add("total_reads_processed", stats.readsProcessed)

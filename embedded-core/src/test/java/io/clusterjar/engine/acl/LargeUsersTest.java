@@ -24,7 +24,8 @@ class LargeUsersTest {
 
         assertThat(users.change("u", List.of("on"))).isTrue();
         String marker = template.replaceAll("[()?]", "");
-        List<String> shown = Stream.of(user().toString().replace('(', ' ').replace(')', ' ').split(" "))
+        List<String> shown = Stream.of(
+                        user().toString().replace('(', ' ').replace(')', ' ').split(" "))
                 .filter(word -> word.startsWith(marker))
                 .toList();
         assertThat(shown).isEqualTo(rules(marker + "?"));

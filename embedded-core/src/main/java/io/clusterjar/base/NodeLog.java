@@ -1,0 +1,46 @@
+package io.clusterjar.base;
+
+/**
+ * The log of one node. Lines use Redis' wording, so that searches written for Redis find them. The standalone server
+ * writes them at Redis' levels. An embedded node prints only {@link Severity#WARNING}, so that tests stay quiet.
+ */
+public interface NodeLog {
+    /** How important a line is. */
+    enum Severity {
+        /** A notice in Redis that every healthy run produces. Embedded nodes drop it, to avoid initializing logging. */
+        PROGRESS,
+        /** A notice in Redis. Embedded nodes log it at DEBUG. */
+        NOTICE,
+        /** A warning in Redis that tests provoke on purpose, such as a lost link. Embedded nodes log it at DEBUG. */
+        FAULT,
+        /** A warning in Redis that points to lost data or a wrong configuration. */
+        WARNING
+    }
+
+    /** Writes a line. By default, warnings go to the JVM's logger and all other lines are dropped. */
+    default void log(Severity severity, String text) {
+        if (severity == Severity.WARNING) {
+            System.getLogger("io.clusterjar.node").log(System.Logger.Level.WARNING, text);
+        }
+    }
+
+    /** Writes a line with {@link Severity#PROGRESS}. */
+    default void progress(String text) {
+        log(Severity.PROGRESS, text);
+    }
+
+    /** Writes a line with {@link Severity#NOTICE}. */
+    default void notice(String text) {
+        log(Severity.NOTICE, text);
+    }
+
+    /** Writes a line with {@link Severity#FAULT}. */
+    default void fault(String text) {
+        log(Severity.FAULT, text);
+    }
+
+    /** Writes a line with {@link Severity#WARNING}. */
+    default void warning(String text) {
+        log(Severity.WARNING, text);
+    }
+}

@@ -1,0 +1,29 @@
+package io.clusterjar.replication;
+
+import io.clusterjar.config.ConfigKey;
+import io.clusterjar.engine.saving.Loading;
+import io.clusterjar.persistence.RdbLoader;
+import org.jspecify.annotations.Nullable;
+
+/** Decisions about the snapshot that a replica loads in a full resynchronization. */
+final class SnapshotLoading {
+    private SnapshotLoading() {}
+
+    /** Applies {@code repl-diskless-load}. Clients read the old data meanwhile if the replication ID is the same. */
+    static Loading.Manner manner(Replication replication, @Nullable String id) {
+        if (!replication.config().text(ConfigKey.REPL_DISKLESS_LOAD).equals("swapdb")) {
+            return Loading.Manner.IN_PLACE;
+        }
+        return replication.history().id().equalsIgnoreCase(id) ? Loading.Manner.SERVING : Loading.Manner.BESIDE;
+    }
+
+    /** Returns the database that is selected when the replication stream continues after the snapshot. */
+    static int streamDatabase(Replication replication, RdbLoader loaded) {
+        try {
+            int index = Integer.parseInt(loaded.auxiliary().getOrDefault("repl-stream-db", "0"));
+            return index > 0 && index < replication.engine().databases().count() ? index : 0;
+        } catch (NumberFormatException e) {
+            return 0; // the stream then starts with a SELECT
+        }
+    }
+}
