@@ -308,13 +308,15 @@ public final class ClusterAgent {
      * over a bad link.
      */
     private void beat() {
-        if (closed) {
-            return;
+        if (!closed) {
+            scheduleCron();
+            if (!engine.cronPaused() && !links.defersCron()) {
+                runCron();
+            }
         }
-        scheduleCron();
-        if (engine.cronPaused()) {
-            return;
-        }
+    }
+
+    void runCron() {
         try {
             brain.onCron(ports.clock().nowMs());
         } catch (OutOfMemoryError e) {

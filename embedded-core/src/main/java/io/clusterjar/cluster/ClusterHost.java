@@ -93,6 +93,22 @@ final class ClusterHost implements ClusterPorts {
         return engine.isLoading() || engine.innerCalls().isSuspended();
     }
 
+    /** Returns true while a script keeps the node from handling events, including those of the cluster bus. */
+    boolean isBlocked() {
+        return engine.innerCalls().blocksEvents();
+    }
+
+    /** Runs {@code task} in the event-loop iteration after the blocking script has ended or become busy. */
+    void afterBlock(Runnable task) {
+        engine.innerCalls().atRetry(() -> {
+            if (isBlocked()) {
+                afterBlock(task);
+            } else {
+                ports.timers().after(0, task);
+            }
+        });
+    }
+
     @Override
     public long replicationOffset() {
         return replication.offsetOfData();

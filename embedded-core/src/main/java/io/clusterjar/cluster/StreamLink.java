@@ -12,6 +12,7 @@ import io.clusterjar.net.StreamHandler;
 import io.clusterjar.time.Clock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A bus link over a stream. */
@@ -36,6 +37,14 @@ final class StreamLink extends Link implements StreamHandler {
 
     @Override
     public void onOpen(Stream stream) {
+        if (agent.links().isDeferring()) {
+            agent.links().defer(this::opened);
+        } else {
+            opened();
+        }
+    }
+
+    private void opened() {
         if (closed()) {
             return;
         }
@@ -48,6 +57,19 @@ final class StreamLink extends Link implements StreamHandler {
 
     @Override
     public void onData(Stream stream, byte[] bytes, int offset, int length) {
+        if (!agent.links().isDeferring()) {
+            received(bytes, offset, length);
+            return;
+        }
+        try {
+            byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
+            agent.links().defer(() -> received(copy, 0, length));
+        } catch (OutOfMemoryError e) {
+            starved(e);
+        }
+    }
+
+    private void received(byte[] bytes, int offset, int length) {
         if (closed() || agent.isClosed()) {
             return;
         }
@@ -82,7 +104,11 @@ final class StreamLink extends Link implements StreamHandler {
     @Override
     public void onClose(Stream stream, CloseCause cause) {
         try {
-            ended();
+            if (agent.links().isDeferring()) {
+                agent.links().defer(this::ended);
+            } else {
+                ended();
+            }
         } catch (OutOfMemoryError e) { // nobody says it again
             agent.host().awaitMemory();
             ended();

@@ -20,6 +20,7 @@ public final class InnerCalls implements Continuation {
     private long suspendedAtMs;
     private long suspendedAtUs;
     private boolean forked;
+    private boolean blocksEvents;
     private List<Runnable> afterwards = new ArrayList<>(0);
     private List<Runnable> visits = new ArrayList<>(0);
 
@@ -45,11 +46,6 @@ public final class InnerCalls implements Continuation {
         engine.dispatcher().call(caller, command, args);
     }
 
-    /** When the last command ended, in monotonic nanoseconds; this is no look at the clock. */
-    public long lastEndedNs() {
-        return engine.dispatcher().lastCallNs();
-    }
-
     /** Whether there is memory to tell replicas and the log more than the unit has changed so far. */
     public boolean canTellMore() {
         return engine.propagation().hasRoom(engine.memory());
@@ -60,6 +56,16 @@ public final class InnerCalls implements Continuation {
     /** Whether a command is half done: what it has changed must not be saved, sent or served to those who wait. */
     public boolean isSuspended() {
         return suspended;
+    }
+
+    /** Returns true while a script runs that is not busy yet. Redis handles no events at all during that time. */
+    public boolean blocksEvents() {
+        return blocksEvents;
+    }
+
+    /** Sets {@link #blocksEvents()}. The caller calls {@link #retry} after it has set false. */
+    public void blocksEvents(boolean blocks) {
+        blocksEvents = blocks;
     }
 
     /** Whether a command is half done that would keep Redis from reading any request. */
@@ -138,6 +144,12 @@ public final class InnerCalls implements Continuation {
         engine.time().read();
         engine.time().beginUnit();
         keepTime();
+    }
+
+    /** Lets {@code TIME} advance for the running script, as Redis does once a script is busy. Keys do not expire. */
+    public void refreshTime() {
+        engine.time().refreshUnit();
+        suspendedAtUs = engine.time().unitUs();
     }
 
     /** Runs {@code visit} at the next {@link #retry}, before clients have their turn. */

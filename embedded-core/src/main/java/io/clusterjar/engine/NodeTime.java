@@ -55,6 +55,12 @@ final class NodeTime {
         return unitUs;
     }
 
+    /** Moves the time that {@code TIME} reports to the present. The time by which keys expire does not change. */
+    void refreshUnit() {
+        unitUs = Math.max(clock.nowUs(), unitUs());
+        toldUs = unitUs;
+    }
+
     /** Wall time in milliseconds as read last. */
     long nowMs() {
         return nowMs;

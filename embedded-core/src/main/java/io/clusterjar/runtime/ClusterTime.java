@@ -150,9 +150,20 @@ public final class ClusterTime {
 
     /** Drops the anchor here and now. At a safepoint. */
     private void drop() {
-        double next = frozen || passages > 0 ? 0 : speed;
+        double next = frozen || passages > 0 ? 0 : limitedSpeed();
         if (next != 0 || anchor.speed != 0) { // else it lies still, and goes on so
             anchor = new Anchor(nowNs(), System.nanoTime(), next);
+        }
+    }
+
+    private double limitedSpeed() {
+        return speed > 1 && world.liveHosts().stream().anyMatch(NodeHost::limitsClockSpeed) ? 1 : speed;
+    }
+
+    /** Applies a node's change of {@link io.clusterjar.time.Processor#limitClockSpeed}. */
+    void speedLimitChanged() {
+        if (speed > 1) {
+            world.atSafepoint(this::drop);
         }
     }
 
@@ -169,8 +180,7 @@ public final class ClusterTime {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("duration=" + duration + " is negative");
         }
-        requireOwn("advanced");
-        leaveMachine();
+        prepareAdvance();
         world.advance(duration.toNanos(), () -> false);
     }
 
@@ -183,9 +193,14 @@ public final class ClusterTime {
         if (max.isNegative()) {
             throw new IllegalArgumentException("max=" + max + " is negative");
         }
+        prepareAdvance();
+        return world.advance(max.toNanos(), condition);
+    }
+
+    /** Checks that the clock may be advanced, and detaches it from the machine's wall clock. */
+    void prepareAdvance() {
         requireOwn("advanced");
         leaveMachine();
-        return world.advance(max.toNanos(), condition);
     }
 
     /** Whether it runs as real time does. */

@@ -35,6 +35,7 @@ final class EventLoop implements Lane {
     final @Nullable Poller poller;
     final Lease lease = new Lease();
     final List<NodeHost> hosts = new ArrayList<>();
+    final PendingSlices slices = new PendingSlices();
 
     private final ClusterTime time;
     private final Trouble trouble;
@@ -242,7 +243,7 @@ final class EventLoop implements Lane {
     }
 
     boolean hasWork() {
-        return !inbox.isEmpty() || !ready.isEmpty() || !touched.isEmpty() || firstDoomed != null;
+        return !inbox.isEmpty() || !ready.isEmpty() || !touched.isEmpty() || firstDoomed != null || !slices.isEmpty();
     }
 
     /** One turn over everything but sockets; returns how much was done. */
@@ -255,6 +256,7 @@ final class EventLoop implements Lane {
 
     /** One turn that begins with the sockets. */
     int turnWithSockets() {
+        slices.makeDue(nowNs);
         int sockets = pollSockets();
         return sockets + turn();
     }

@@ -39,6 +39,7 @@ public final class LiveWorld extends World {
     private final List<EventLoop> loops = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final TurnObservers observers = new TurnObservers();
+    private final LiveWaits waits = new LiveWaits(this, observers);
     private final Errands errands;
     private final Safepoint safepoint = new Safepoint(loops);
     private final Heap heap;
@@ -178,39 +179,13 @@ public final class LiveWorld extends World {
     @Override
     public boolean await(BooleanSupplier condition, Duration deadline, Duration fastForward) {
         requireOutside("await");
-        long endNs = System.nanoTime() + deadline.toNanos();
-        if (!fastForward.isZero()) {
-            boolean[] held = new boolean[1];
-            time().advanceUntil(
-                            () -> {
-                                held[0] = condition.getAsBoolean();
-                                return held[0] || System.nanoTime() - endNs > 0;
-                            },
-                            fastForward);
-            return held[0];
-        }
-        return observers.await(() -> look(condition::getAsBoolean), endNs);
+        return waits.await(condition, deadline, fastForward);
     }
 
     @Override
     public boolean poll(BooleanSupplier condition, Duration deadline, Duration fastForward) {
         requireOutside("await");
-        long endNs = System.nanoTime() + deadline.toNanos();
-        BooleanSupplier asked = () -> {
-            if (isClosed()) {
-                throw new WorldClosedException("the world was closed meanwhile");
-            }
-            return condition.getAsBoolean();
-        };
-        Duration passed = Duration.ZERO;
-        while (passed.compareTo(fastForward) < 0 && System.nanoTime() - endNs <= 0) {
-            if (asked.getAsBoolean()) {
-                return true;
-            }
-            time().advance(STRIDE);
-            passed = passed.plus(STRIDE);
-        }
-        return observers.await(asked, endNs); // what other threads do takes real time, however much has passed here
+        return waits.poll(condition, deadline, fastForward);
     }
 
     /** A seed that nobody has chosen. */
@@ -372,8 +347,12 @@ public final class LiveWorld extends World {
      */
     @Override
     boolean advance(long durationNs, BooleanSupplier condition) {
+        return advance(durationNs, condition, () -> false);
+    }
+
+    boolean advance(long durationNs, BooleanSupplier condition, BooleanSupplier timedOut) {
         requireOutside("advance");
-        Passage passage = new Passage(this, durationNs, condition, safepoint::isWantedByOthers);
+        Passage passage = new Passage(this, durationNs, condition, safepoint::isWantedByOthers, timedOut);
         while (!passage.hasEnded()) {
             safepoint.run(passage);
         }

@@ -44,6 +44,7 @@ public final class NodeHost implements SocketOwner {
     private final int ordinal;
     private final EventLoop loop;
     private final SkewedClock clock;
+    private final LiveTimers liveTimers = new LiveTimers(this);
     private final RandomSource random;
     private final HostNet net;
     private final Memory memory;
@@ -103,7 +104,11 @@ public final class NodeHost implements SocketOwner {
 
     /** The node's timers. */
     public Timers timers() {
-        return this::after;
+        return world.followsRealTime() ? liveTimers : this::after;
+    }
+
+    boolean limitsClockSpeed() {
+        return liveTimers.limitsClockSpeed();
     }
 
     /** The node's chance: it depends on the world's seed and the endpoint's name. */
@@ -231,6 +236,7 @@ public final class NodeHost implements SocketOwner {
         world.atSafepoint(() -> {
             if (state == State.RUNNING) {
                 state = State.PAUSED;
+                liveTimers.limitClockSpeed(false);
                 net.refreshSockets();
             }
         });
@@ -311,6 +317,7 @@ public final class NodeHost implements SocketOwner {
         new ArrayList<>(streams).forEach(ending);
         closing.run();
         world.forget(this);
+        liveTimers.limitClockSpeed(false);
         ended = true;
         return true;
     }
@@ -489,7 +496,7 @@ public final class NodeHost implements SocketOwner {
         streams.remove(stream);
     }
 
-    private Timers.Timer after(long delayMs, Runnable task) {
+    Timers.Timer after(long delayMs, Runnable task) {
         if (delayMs < 0) {
             throw new IllegalArgumentException("delayMs=" + delayMs + " is negative");
         }

@@ -21,7 +21,11 @@ final class Passage implements Safepoint.Action {
     private final long durationNs;
     private final BooleanSupplier condition;
     private final BooleanSupplier pauses;
+    private final BooleanSupplier timedOut;
     private long targetNs = NOT_BEGUN;
+    /** Event-loop iterations since the nodes were last quiet or the clock last moved. */
+    private int turns;
+
     private boolean over;
     private boolean held;
     private boolean ended;
@@ -32,13 +36,15 @@ final class Passage implements Safepoint.Action {
      *
      * @param condition what ends it early, asked while all nodes stand still
      * @param pauses whether somebody else wants to do something before it goes on
+     * @param timedOut whether the caller's real-time deadline has passed; checked after every event-loop iteration
      */
-    Passage(World world, long durationNs, BooleanSupplier condition, BooleanSupplier pauses) {
+    Passage(World world, long durationNs, BooleanSupplier condition, BooleanSupplier pauses, BooleanSupplier timedOut) {
         this.world = world;
         this.time = world.time();
         this.durationNs = durationNs;
         this.condition = condition;
         this.pauses = pauses;
+        this.timedOut = timedOut;
     }
 
     /** Whether it is over, and time runs as it did before. */
@@ -82,7 +88,17 @@ final class Passage implements Safepoint.Action {
     }
 
     private void step() {
-        boolean quiet = settle(durationNs == 0 ? MAX_TURNS_OF_NO_TIME : MAX_TURNS_PER_MOMENT);
+        int maxTurns = durationNs == 0 ? MAX_TURNS_OF_NO_TIME : MAX_TURNS_PER_MOMENT;
+        boolean quiet = settle(maxTurns);
+        if (timedOut.getAsBoolean()) {
+            held = condition.getAsBoolean();
+            over = true;
+            return;
+        }
+        if (!quiet && turns < maxTurns) {
+            return; // another thread needs the safepoint; this moment continues afterwards
+        }
+        turns = 0;
         if (durationNs > 0 && quiet && world.awaitErrands()) {
             return; // what came back from other threads belongs to this moment
         }
@@ -107,7 +123,7 @@ final class Passage implements Safepoint.Action {
         for (EventLoop loop : world.loops()) {
             loop.pollSockets();
         }
-        for (int turns = 0; turns < maxTurns; turns++) {
+        while (turns < maxTurns) {
             int work = 0;
             for (EventLoop loop : world.loops()) {
                 work += loop.turn();
@@ -119,6 +135,10 @@ final class Passage implements Safepoint.Action {
                 return true;
             }
             world.turned();
+            turns++;
+            if (interrupted || timedOut.getAsBoolean() || pauses.getAsBoolean()) {
+                break;
+            }
         }
         return false;
     }

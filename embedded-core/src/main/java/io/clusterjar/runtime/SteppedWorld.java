@@ -169,10 +169,11 @@ public final class SteppedWorld extends World {
     public boolean poll(BooleanSupplier condition, Duration deadline, Duration fastForward) {
         long endNs = time().nowNs() + (fastForward.isZero() ? deadline : fastForward).toNanos();
         while (!condition.getAsBoolean()) {
-            if (time().nowNs() - endNs >= 0) {
+            long leftNs = endNs - time().nowNs();
+            if (leftNs <= 0) {
                 return false;
             }
-            time().advance(STRIDE);
+            time().advance(Duration.ofNanos(Math.min(leftNs, STRIDE.toNanos())));
         }
         return true;
     }
@@ -222,7 +223,7 @@ public final class SteppedWorld extends World {
         }
         strands.lookAgain();
         Passage passage =
-                new Passage(this, durationNs, () -> strands.hasFailed() || condition.getAsBoolean(), () -> false);
+                new Passage(this, durationNs, () -> strands.hasFailed() || condition.getAsBoolean(), () -> false, () -> false);
         passage.run();
         strands.rethrowFailure();
         return passage.held();

@@ -9,6 +9,11 @@ public interface Timers {
      */
     Timer after(long delayMs, Runnable task);
 
+    /** Returns the processor on which the tasks run; by default one in virtual time. */
+    default Processor processor() {
+        return new VirtualProcessor(this);
+    }
+
     /** A task that was scheduled. */
     interface Timer {
         /** Forgets the task; without effect when it has run or was cancelled before. */

@@ -9,6 +9,7 @@ import io.clusterjar.lua.value.LuaFunction;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.store.LibraryHeader;
+import io.clusterjar.time.Processor;
 import java.util.Arrays;
 import java.util.List;
 
@@ -109,19 +110,20 @@ final class LibraryCompiler {
     private static final class TimeLimit implements Watch {
         private final Engine engine;
         private final long limitNs;
+        private final Processor processor;
         private final long beganNs;
         private int asked;
 
         TimeLimit(Engine engine, long limitNs) {
             this.engine = engine;
             this.limitNs = limitNs;
-            beganNs = engine.clock().monotonicNs();
+            processor = engine.timers().processor();
+            beganNs = processor.realNs();
         }
 
         @Override
         public boolean pauses(boolean possible) {
-            long spentNs = engine.clock().monotonicNs() - beganNs;
-            if (spentNs > limitNs || spentNs == 0 && ++asked > TIMELESS_LIMIT) {
+            if (processor.isRealTime() ? processor.realNs() - beganNs > limitNs : ++asked > TIMELESS_LIMIT) {
                 throw new ScriptStopped("FUNCTION LOAD timeout");
             }
             return false;

@@ -191,7 +191,8 @@ final class RedisLibrary {
         if (out.isCut()) {
             throw new LuaError("not enough memory");
         }
-        if (run.isPieceOver(engine.innerCalls().lastEndedNs())) {
+        run.pacing.countCall(out.length());
+        if (run.isPieceOver()) {
             call.tookLong();
         }
         Object reply = replies.read(out, call);

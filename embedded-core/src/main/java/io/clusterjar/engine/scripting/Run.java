@@ -3,15 +3,16 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.engine.Caller;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.lua.Execution;
+import io.clusterjar.lua.value.LuaNumbers;
+import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.protocol.Args;
+import io.clusterjar.protocol.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 /** A script that runs: in whose name, since when, and what has come of it. */
 final class Run {
     private static final Args NOTHING = new Args();
-    /** So long it runs before others have their turn. */
-    private static final long PIECE_NS = 20_000_000;
 
     final Script script;
     /** Whether it was sent as a script; else it is a function. */
@@ -20,15 +21,12 @@ final class Run {
     final Caller caller;
 
     final ScriptRules rules;
+    final ScriptPacing pacing;
     private final Execution execution;
     private final boolean mayPause;
     /** When it began, or went on after its debugger had stopped it. */
     long beganNs;
 
-    /** When its present piece began. */
-    long pieceBeganNs;
-    /** How often it was asked whether it goes on, since the clock has moved. */
-    int asked;
     /** Whether {@code SCRIPT KILL} was said. */
     boolean killed;
     /** Whether others are told that it runs too long. */
@@ -62,6 +60,7 @@ final class Run {
             Caller caller,
             ScriptRules rules,
             Execution execution,
+            ScriptPacing pacing,
             boolean mayPause,
             long nowNs) {
         this.script = script;
@@ -69,9 +68,9 @@ final class Run {
         this.caller = caller;
         this.rules = rules;
         this.execution = execution;
+        this.pacing = pacing;
         this.mayPause = mayPause;
         beganNs = nowNs;
-        pieceBeganNs = nowNs;
     }
 
     /** Whether its reply is an error that statistics know of already, from the call that it comes from. */
@@ -88,12 +87,35 @@ final class Run {
     }
 
     /** Whether it is for others to have their turn. */
-    boolean isPieceOver(long nowNs) {
-        return mayPause && nowNs - pieceBeganNs >= PIECE_NS;
+    boolean isPieceOver() {
+        return mayPause && pacing.isSliceOver();
     }
 
     /** Whether its client can wait while others have their turn. */
     boolean mayPause() {
         return mayPause;
+    }
+
+    /** Writes the result or the error of the finished script as its reply. */
+    void answer(ReplyWriter replies, RespWriter out) {
+        if (error == null) {
+            replies.write(result, out, caller.out().version());
+            return;
+        }
+        String text = text(error.get(RedisError.ERR));
+        String source = text(error.get(RedisError.SOURCE));
+        String line = text(error.get(RedisError.LINE));
+        String message = text == null ? "ERR unknown error" : text;
+        if (source != null && line != null) {
+            message += " script: " + script.name() + ", on " + source + ":" + line + ".";
+        }
+        out.error(message);
+    }
+
+    private static @Nullable String text(@Nullable Object value) {
+        if (value instanceof LuaString string) {
+            return RedisError.inC(string);
+        }
+        return value instanceof Double number ? LuaNumbers.text(number).toString() : null;
     }
 }

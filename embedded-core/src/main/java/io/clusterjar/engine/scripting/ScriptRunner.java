@@ -17,10 +17,8 @@ import io.clusterjar.lua.ScriptStopped;
 import io.clusterjar.lua.Watch;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
-import io.clusterjar.lua.value.LuaNumbers;
-import io.clusterjar.lua.value.LuaString;
-import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.protocol.RespWriter;
+import io.clusterjar.time.Processor;
 import io.clusterjar.time.Timers;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,14 +28,6 @@ import org.jspecify.annotations.Nullable;
  * same loop live on; meanwhile a {@link BusyCheck} keeps clients of this node away.
  */
 final class ScriptRunner implements Watch, DebugSession.Script {
-    /** So long a script may run where it can't pause: in a transaction, for a guest, within a function of Java. */
-    private static final long UNPAUSED_LIMIT_NS = 5_000_000_000L;
-    /**
-     * So often it is asked whether it goes on where no time passes, as in a simulation, each time after ten thousand
-     * jumps and calls; then it is endless.
-     */
-    private static final int TIMELESS_LIMIT = 20_000;
-
     /** A script that was lent so much and got no more has filled the heap itself: its end makes room. */
     private static final long MUCH_BYTES = 16 << 20;
 
@@ -53,6 +43,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
 
     private final Engine engine;
     private final Continuation continuation;
+    private final Processor processor;
     private final ReplyWriter replies = new ReplyWriter();
     private @Nullable Run current;
     private @Nullable ScriptMachine machine;
@@ -70,6 +61,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     ScriptRunner(Engine engine, Continuation continuation) {
         this.engine = engine;
         this.continuation = continuation;
+        processor = engine.timers().processor();
     }
 
     /** The script that runs, or null. */
@@ -100,7 +92,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         if (run.isErrorCounted()) {
             call.errorIsCounted();
         }
-        answer(run, call.reply().out());
+        run.answer(replies, call.reply().out());
         return call.reply().done();
     }
 
@@ -128,8 +120,10 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         on.lua.reset(); // nothing runs there, but an error may have left it in the midst of something
         ScriptRules rules = new ScriptRules(script, readOnly, caller, engine, call.command(), call.args());
         Execution execution = on.lua.start(script.function(), arguments);
+        ScriptPacing pacing = new ScriptPacing(processor);
+        pacing.beginSlice(); // limits the speed of the clock before the start time is read
         long nowNs = engine.clock().monotonicNs();
-        Run run = new Run(script, isEval, caller, rules, execution, call.mayWait(), nowNs);
+        Run run = new Run(script, isEval, caller, rules, execution, pacing, call.mayWait(), nowNs);
         current = run;
         return run;
     }
@@ -138,16 +132,36 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         continuation.suspend();
         run.request = call.args().detach();
         paused = true;
+        if (run.session == null) {
+            engine.innerCalls().blocksEvents(true);
+        }
         engine.conditionsChanged();
-        proceedSoon();
+        proceedSoon(run);
         return call.park(0, null);
     }
 
-    private void proceedSoon() {
+    private void proceedSoon(Run run) {
         if (next != null) {
             next.cancel(); // it has gone on before its time
         }
-        next = engine.timers().after(0, this::proceed);
+        long ageMs = ageMs(run);
+        long delayMs = run.killed ? 0 : run.pacing.delayMs(ageMs);
+        if (!run.isSlow && thresholdMs() > 0) {
+            delayMs = Math.min(delayMs, Math.max(0, thresholdMs() - ageMs));
+        }
+        next = processor.nextSlice(delayMs, this::proceed);
+    }
+
+    private long ageMs(Run run) {
+        return (engine.clock().monotonicNs() - run.beganNs) / 1_000_000;
+    }
+
+    private long thresholdMs() {
+        return engine.config().number(ConfigKey.BUSY_REPLY_THRESHOLD);
+    }
+
+    private boolean exceeds(Run run, long thresholdMs) {
+        return thresholdMs > 0 && (ageMs(run) >= thresholdMs || run.pacing.hasReallyRunFor(thresholdMs));
     }
 
     private void check(Script script, boolean readOnly) {
@@ -190,7 +204,6 @@ final class ScriptRunner implements Watch, DebugSession.Script {
 
     /** Lets it run until it ends or pauses; whether it has ended. */
     private boolean proceed(Run run, ScriptMachine on) {
-        run.pieceBeganNs = engine.clock().monotonicNs();
         boolean ended = true;
         try {
             if (run.killed) {
@@ -217,9 +230,12 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         } finally {
             if (ended) {
                 current = null;
+                run.pacing.release();
                 if (run.lacksMemory && run.lentBytes >= MUCH_BYTES) {
                     engine.memory().released();
                 }
+            } else {
+                run.pacing.endSlice();
             }
         }
         return ended;
@@ -234,31 +250,41 @@ final class ScriptRunner implements Watch, DebugSession.Script {
             return;
         }
         DebugSession session = run.session;
-        continuation.goOn(run.client(), () -> proceed(run, on));
+        run.pacing.beginSlice();
+        continuation.goOn(run.client(), () -> {
+            refreshTimeIfBusy(run);
+            return proceed(run, on);
+        });
         if (current == null) {
             paused = false;
+            if (session == null) {
+                engine.innerCalls().blocksEvents(false);
+            }
             engine.conditionsChanged();
             engine.innerCalls().retry();
             if (session != null) {
                 session.end();
             }
-            engine.waiters().resume(run.client(), run.isErrorCounted(), reply -> answer(run, reply.out()));
+            engine.waiters().resume(run.client(), run.isErrorCounted(), reply -> run.answer(replies, reply.out()));
             return;
         }
-        if (session != null) {
-            if (session.isStopped()) {
-                session.open();
-            } else {
-                proceedSoon();
-            }
+        if (session != null && session.isStopped()) {
+            run.pacing.release();
+            session.open();
             return;
         }
-        long thresholdMs = engine.config().number(ConfigKey.BUSY_REPLY_THRESHOLD);
-        if (!run.isSlow && thresholdMs > 0 && (engine.clock().monotonicNs() - run.beganNs) / 1_000_000 >= thresholdMs) {
+        if (session == null && !run.isSlow && exceeds(run, thresholdMs())) {
             run.isSlow = true;
+            engine.innerCalls().blocksEvents(false);
             engine.innerCalls().retry();
         }
-        proceedSoon();
+        proceedSoon(run);
+    }
+
+    private void refreshTimeIfBusy(Run run) {
+        if (run.session == null && exceeds(run, thresholdMs())) {
+            engine.innerCalls().refreshTime();
+        }
     }
 
     // ---- for those who can't wait as clients do
@@ -271,11 +297,12 @@ final class ScriptRunner implements Watch, DebugSession.Script {
 
     /** Lets it go on until nobody has to wait for it, or that takes too long. */
     void hurry() {
-        if (keepsWaiting()) {
-            long endNs = engine.clock().monotonicNs() + HURRY_NS;
-            do {
+        Run run = current;
+        if (run != null) {
+            long endNs = processor.realNs() + HURRY_NS;
+            while (current == run && keepsWaiting() && !run.pacing.isStuck() && processor.realNs() - endNs < 0) {
                 proceed();
-            } while (keepsWaiting() && engine.clock().monotonicNs() - endNs < 0);
+            }
         }
     }
 
@@ -286,19 +313,24 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         Run run = current;
         if (run != null) {
             run.beganNs = engine.clock().monotonicNs();
+            run.pacing.restart();
             continuation.catchUp();
-            proceedSoon();
+            proceedSoon(run);
         }
     }
 
     @Override
     public void within(Runnable task) {
         Run run = Objects.requireNonNull(current);
-        run.pieceBeganNs = engine.clock().monotonicNs();
-        continuation.goOn(run.client(), () -> {
-            task.run();
-            return false;
-        });
+        run.pacing.beginSlice();
+        try {
+            continuation.goOn(run.client(), () -> {
+                task.run();
+                return false;
+            });
+        } finally {
+            run.pacing.release();
+        }
     }
 
     /** The client is gone that debugs: what would leave nothing behind ends here, else it runs to its end. */
@@ -307,16 +339,16 @@ final class ScriptRunner implements Watch, DebugSession.Script {
             return;
         } else if (continuation instanceof Fork) {
             current = null;
+            run.pacing.release();
         } else {
             session.leave();
         }
     }
 
     /** Whether a debugged script is stopped here, where no line begins. */
-    private boolean isInterrupted(Run run, DebugSession session, long nowNs) {
+    private boolean isInterrupted(Run run, DebugSession session) {
         session.goesOn();
-        long thresholdMs = engine.config().number(ConfigKey.BUSY_REPLY_THRESHOLD);
-        boolean tooLong = (nowNs - run.beganNs) / 1_000_000 >= (thresholdMs > 0 ? thresholdMs : DEFAULT_THRESHOLD_MS);
+        boolean tooLong = exceeds(run, thresholdMs() > 0 ? thresholdMs() : DEFAULT_THRESHOLD_MS);
         if (tooLong && session.isLeft()) {
             throw new ScriptStopped("timeout during Lua debugging with client closing connection");
         } else if (tooLong || session.steps()) {
@@ -339,6 +371,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
             throw new CommandError(BusyCheck.refusal(run).text());
         }
         run.killed = true;
+        proceedSoon(run);
     }
 
     /**
@@ -346,11 +379,11 @@ final class ScriptRunner implements Watch, DebugSession.Script {
      * holds stays where it is.
      */
     void finish() {
-        long endNs = engine.clock().monotonicNs() + UNPAUSED_LIMIT_NS;
+        long endNs = processor.realNs() + ScriptPacing.UNPAUSED_LIMIT_NS;
         for (Run run = current; paused && run != null && run.session == null; run = current) {
             run.killed |= !run.rules.hasWritten();
             proceed();
-            if (engine.clock().monotonicNs() - endNs >= 0) {
+            if (!processor.isRealTime() || processor.realNs() - endNs >= 0) {
                 return;
             }
         }
@@ -363,6 +396,8 @@ final class ScriptRunner implements Watch, DebugSession.Script {
             run.killed = true;
             if (run.session != null) {
                 run.client().kill();
+            } else if (paused) {
+                proceedSoon(run);
             }
         }
     }
@@ -377,25 +412,17 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         } else if (run.killed) {
             throw new ScriptStopped(KILLED);
         }
-        long nowNs = engine.clock().monotonicNs();
+        run.pacing.countSteps();
+        refreshTimeIfBusy(run);
         DebugSession session = run.session;
         boolean canPause = possible && (session == null || !session.isStopped());
-        if (session != null && canPause && isInterrupted(run, session, nowNs)) {
+        if (session != null && canPause && isInterrupted(run, session)) {
             return true;
         }
-        long spentNs = nowNs - run.pieceBeganNs;
-        if (spentNs == 0) {
-            if (++run.asked > TIMELESS_LIMIT) {
-                throw new ScriptStopped("Script stopped: it does not end, and no time passes while it runs.");
-            }
-            return false;
-        }
-        run.asked = 0;
         if (run.mayPause() && canPause) {
-            return run.isPieceOver(nowNs);
-        } else if (spentNs >= UNPAUSED_LIMIT_NS) {
-            throw new ScriptStopped("Script stopped: it ran too long where it can't let others have their turn.");
+            return run.isPieceOver();
         }
+        run.pacing.checkUnpausedLimit(run.mayPause());
         return false;
     }
 
@@ -408,30 +435,5 @@ final class ScriptRunner implements Watch, DebugSession.Script {
             run.lacksMemory |= !isLent;
         }
         return isLent;
-    }
-
-    // ---- what has come of it
-
-    private void answer(Run run, RespWriter out) {
-        LuaTable error = run.error;
-        if (error == null) {
-            replies.write(run.result, out, run.caller.out().version());
-            return;
-        }
-        String text = text(error.get(RedisError.ERR));
-        String source = text(error.get(RedisError.SOURCE));
-        String line = text(error.get(RedisError.LINE));
-        String message = text == null ? "ERR unknown error" : text;
-        if (source != null && line != null) {
-            message += " script: " + run.script.name() + ", on " + source + ":" + line + ".";
-        }
-        out.error(message);
-    }
-
-    private static @Nullable String text(@Nullable Object value) {
-        if (value instanceof LuaString string) {
-            return RedisError.inC(string);
-        }
-        return value instanceof Double number ? LuaNumbers.text(number).toString() : null;
     }
 }

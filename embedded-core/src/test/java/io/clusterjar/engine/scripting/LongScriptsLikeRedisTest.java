@@ -101,6 +101,21 @@ class LongScriptsLikeRedisTest {
     }
 
     @Test
+    void shouldAdvanceTimeButNotExpireKeysWhenAScriptIsBusy() throws IOException {
+        String script = "redis.call('SET', 'k', 1, 'PX', 10) local start = redis.call('TIME') "
+                + "repeat local now = redis.call('TIME') "
+                + "until (now[1] - start[1]) * 1e6 + now[2] - start[2] >= 100000 "
+                + "return redis.call('PTTL', 'k')";
+        try (EmbeddedRedis ours = EmbeddedRedis.builder()
+                        .config("busy-reply-threshold", "50")
+                        .start();
+                RespClient own = connect(ours.port());
+                RespClient real = redis.connect()) {
+            assertThat(own.call("EVAL", script, "0")).isEqualTo(real.call("EVAL", script, "0"));
+        }
+    }
+
+    @Test
     void shouldNotBeKilledOnceItHasWritten() throws IOException {
         String script =
                 "redis.call('set','k',0) for i = 1, 3e7 do end redis.call('incr','k') return redis.call('incr','k')";

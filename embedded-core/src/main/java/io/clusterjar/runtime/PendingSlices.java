@@ -1,0 +1,42 @@
+package io.clusterjar.runtime;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The timers of one loop that continue a long computation. Their deadlines apply only while a test advances the clock;
+ * otherwise the loop's thread makes them due at once.
+ */
+final class PendingSlices {
+    private final List<Scheduled> timers = new ArrayList<>();
+
+    void add(Scheduled timer) {
+        dropFinished();
+        timers.add(timer);
+    }
+
+    boolean isEmpty() {
+        return timers.isEmpty();
+    }
+
+    /** Moves every deadline that is later than {@code nowNs} to {@code nowNs}. Allocates nothing. */
+    void makeDue(long nowNs) {
+        dropFinished();
+        for (int i = 0; i < timers.size(); i++) {
+            Scheduled timer = timers.get(i);
+            if (timer.atNs > nowNs) {
+                timer.heap.remove(timer);
+                timer.atNs = nowNs;
+                timer.heap.add(timer);
+            }
+        }
+    }
+
+    private void dropFinished() {
+        for (int i = timers.size() - 1; i >= 0; i--) {
+            if (timers.get(i).index == Scheduled.NOT_QUEUED) {
+                timers.remove(i);
+            }
+        }
+    }
+}
