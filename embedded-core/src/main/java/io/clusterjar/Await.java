@@ -48,7 +48,8 @@ public final class Await {
     }
 
     /**
-     * The same with another deadline.
+     * The same with another deadline. It also ends waits for this deployment inside a condition, such as that of a
+     * {@link LocalClient}. Other code that blocks in a condition is not interrupted: give it a timeout of its own.
      *
      * @param realTime more than zero, up to fifty years; real time, whatever the cluster's clock does; in virtual time,
      *     the cluster's

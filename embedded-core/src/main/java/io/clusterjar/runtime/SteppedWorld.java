@@ -222,8 +222,8 @@ public final class SteppedWorld extends World {
                             + "simulation: run.thread(name, body)");
         }
         strands.lookAgain();
-        Passage passage =
-                new Passage(this, durationNs, () -> strands.hasFailed() || condition.getAsBoolean(), () -> false, () -> false);
+        Passage passage = new Passage(
+                this, durationNs, () -> strands.hasFailed() || condition.getAsBoolean(), () -> false, () -> false);
         passage.run();
         strands.rethrowFailure();
         return passage.held();

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts and functions while a test advances, speeds up or freezes the clock. */
+@SuppressWarnings("try") // some connections only keep their script running
 class BusyScriptClockTest {
     private static final String THRESHOLD = "busy-reply-threshold";
     private static final String ENDLESS = "while true do end";
@@ -43,7 +44,8 @@ class BusyScriptClockTest {
         Journal journal = deployment.journal();
         RespClient client = new RespClient(new Socket(node.host(), node.port()));
         client.send(Words.utf8(request));
-        deployment.await().until("the script starts", () -> Stream.concat(journal.waiting().stream(), journal.entries().stream())
+        deployment.await().until("the script starts", () -> Stream.concat(
+                        journal.waiting().stream(), journal.entries().stream())
                 .anyMatch(entry -> entry.words().get(0).equals(request[0])));
         return client;
     }
@@ -106,7 +108,8 @@ class BusyScriptClockTest {
     @Tag("slow")
     @Test
     void shouldBecomeBusyWhenTheClockIsFrozen() throws IOException {
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().config(THRESHOLD, "1").start()) {
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().config(THRESHOLD, "1").start()) {
             redis.clock().freeze();
             try (RespClient client = start(redis, redis.node(0), "EVAL", ENDLESS, "0")) {
                 assertThat(ping(redis.node(0))).startsWith("-BUSY");
@@ -130,9 +133,8 @@ class BusyScriptClockTest {
 
     @Test
     void shouldNotFailOverWhenTheClockIsAdvancedDuringAnOrdinaryScript() throws IOException {
-        try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
-                .downAfter(Duration.ofSeconds(5))
-                .start()) {
+        try (EmbeddedSentinel redis =
+                EmbeddedSentinel.builder().downAfter(Duration.ofSeconds(5)).start()) {
             ClusterNode master = redis.masterOf("mymaster");
             try (RespClient client = start(redis, master, "EVAL", ORDINARY, "0")) {
                 redis.clock().advance(Duration.ofMinutes(1));
@@ -158,7 +160,8 @@ class BusyScriptClockTest {
             String library = "#!lua name=lib\nfor i = 1, 1e5 do end redis.register_function('f', function() end)";
             assertThat(redis.node(0).execute("FUNCTION", "LOAD", library)).isEqualTo("lib");
             Instant later = redis.clock().now().plus(Duration.ofMinutes(10));
-            redis.await().until("the clock is fast again", () -> redis.clock().now().isAfter(later));
+            redis.await()
+                    .until("the clock is fast again", () -> redis.clock().now().isAfter(later));
         }
     }
 
@@ -170,14 +173,16 @@ class BusyScriptClockTest {
             redis.node(0).crash();
 
             Instant later = redis.clock().now().plus(Duration.ofMinutes(10));
-            redis.await().until("the clock is fast again", () -> redis.clock().now().isAfter(later));
+            redis.await()
+                    .until("the clock is fast again", () -> redis.clock().now().isAfter(later));
             assertThat(redis.clock().now()).isAfter(later);
         }
     }
 
     @Test
     void shouldAdvanceTimeButNotExpireKeysWhenAScriptIsBusy() {
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().config(THRESHOLD, "20").start()) {
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().config(THRESHOLD, "20").start()) {
             String script = "redis.call('SET', 'k', 1, 'PX', 10) local start = redis.call('TIME') "
                     + "repeat local now = redis.call('TIME') "
                     + "until (now[1] - start[1]) * 1e6 + now[2] - start[2] >= 50000 "
