@@ -1,10 +1,13 @@
 package io.clusterjar;
 
+import io.clusterjar.client.JavaReply;
+import io.clusterjar.client.Words;
 import io.clusterjar.node.NodeInside;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The way behind the scenes, for the rooms above: simulation and checkers. What is reached here may change with any
@@ -35,6 +38,23 @@ public final class Backstage {
         Objects.requireNonNull(node, "node");
         Objects.requireNonNull(type, "type");
         return type.cast(node.member());
+    }
+
+    /**
+     * Runs a command like {@link ClusterNode#execute}, but under its original name, even if {@code rename-command} has
+     * renamed or disabled it. Integrations and checkers use this for their own commands.
+     *
+     * @throws RedisErrorException if the node replies with an error
+     * @throws IllegalStateException if the node is not running
+     * @since 0.1.0
+     */
+    public static @Nullable Object administer(ClusterNode node, String... words) {
+        Objects.requireNonNull(node, "node");
+        Words.check("words", words);
+        RedisDeployment deployment = node.deployment();
+        deployment.checkOpen();
+        byte[] reply = Behind.ask(() -> deployment.launcher().lives().administer(node.member(), words));
+        return JavaReply.decode(reply, RedisErrorException::new);
     }
 
     /** Whether a node is down though no fault in force ended it. */

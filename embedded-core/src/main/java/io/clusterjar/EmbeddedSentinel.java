@@ -202,6 +202,20 @@ public final class EmbeddedSentinel extends RedisDeployment {
         return replicated() && sentinels.stream().allMatch(sentinel -> sentinel.isSettled(names));
     }
 
+    /** Clients skip a replica with {@code master-link-status err}, so sentinels must not report that after the start. */
+    @Override
+    void announce() {
+        query(() -> {
+            sentinels.stream()
+                    .filter(SentinelNode::isRunning)
+                    .map(sentinel -> sentinel.member().sentinel().brain())
+                    .forEach(brain -> brain.masters().stream()
+                            .filter(master -> names.contains(master.name()))
+                            .forEach(brain::onReplicasInSync));
+            return null;
+        });
+    }
+
     /** All agree who is master, nobody seems down who runs, and the replicas follow. */
     @Override
     boolean converged() {

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Says what masters, replicas and sentinels to start.
@@ -47,8 +48,10 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     private static final Map<String, String> SAID_OTHERWISE = Map.of(
             "port", "sentinelPort(..)",
             "monitor", "masters(..)",
-            "quorum", "quorum(..)",
-            "auth-pass", "password(..)");
+            "quorum", "quorum(..)");
+
+    private static final String AUTH_USER = "auth-user";
+    private static final String AUTH_PASS = "auth-pass";
 
     private List<String> masters = List.of("mymaster");
     private int replicas = 1;
@@ -159,6 +162,10 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
      * Sets an option of every sentinel, as in a {@code sentinel.conf}: one about masters counts for all of them, as
      * {@code parallel-syncs}; others are the sentinel's own, as {@code announce-ip} or {@code requirepass}.
      *
+     * <p>Sentinels authenticate to the nodes with {@code auth-user} and {@code auth-pass}, which default to the nodes'
+     * {@code masteruser} and {@code masterauth}. With {@code auth-pass} alone they use the default user. They
+     * authenticate to each other with {@code sentinel-user} and {@code sentinel-pass}.
+     *
      * @throws IllegalArgumentException when there is no such option, or it cannot have that value; of some options that
      *     is found at the start
      */
@@ -171,7 +178,10 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
             throw new IllegalArgumentException(name + "=" + value + ": use " + instead);
         }
         check(option, value);
-        if (OF_MASTERS.contains(option) || OF_SENTINELS.contains(option)) {
+        if (OF_MASTERS.contains(option)
+                || OF_SENTINELS.contains(option)
+                || option.equals(AUTH_USER)
+                || option.equals(AUTH_PASS)) {
             options.put(option, value);
         } else {
             sentinelConfig.set(name, value);
@@ -257,6 +267,13 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
 
     /** What stands in the file of a new sentinel: options, and by what password and names the nodes obey. */
     private List<String> lines(ServerConfig nodes) {
+        String password = options.getOrDefault(AUTH_PASS, nodes.asWritten(ConfigKey.MASTERAUTH));
+        String user = options.getOrDefault(
+                AUTH_USER, options.containsKey(AUTH_PASS) ? "" : nodes.asWritten(ConfigKey.MASTERUSER));
+        if (password.isEmpty() && !user.isEmpty() && options.containsKey(AUTH_USER)) {
+            throw new IllegalArgumentException(
+                    "auth-user=" + user + " has no effect without a password: set sentinelConfig(\"auth-pass\", ..)");
+        }
         List<String> lines = new ArrayList<>();
         for (String master : masters) {
             options.forEach((name, value) -> {
@@ -264,17 +281,17 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
                     lines.add(name + " " + master + " " + quoted(value));
                 }
             });
-            String password = nodes.asWritten(ConfigKey.MASTERAUTH);
             if (!password.isEmpty()) {
                 lines.add("auth-pass " + master + " " + quoted(password));
-                String user = nodes.asWritten(ConfigKey.MASTERUSER);
                 if (!user.isEmpty()) {
                     lines.add("auth-user " + master + " " + quoted(user));
                 }
             }
+            Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
             for (Renaming renaming : nodes.renamed()) {
-                if (!renaming.to().isEmpty()) {
-                    lines.add("rename-command " + master + " " + renaming.from() + " " + quoted(renaming.to()));
+                String name = Renaming.nameOf(renaming.from(), nodes.renamed()); // it may be renamed more than once
+                if (!name.isEmpty() && seen.add(renaming.from())) {
+                    lines.add("rename-command " + master + " " + renaming.from() + " " + quoted(name));
                 }
             }
         }

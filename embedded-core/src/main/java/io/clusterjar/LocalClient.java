@@ -32,7 +32,6 @@ public final class LocalClient implements AutoCloseable {
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final int MAX_REDIRECTS = 16;
-    private static final byte[] ASKING = Bytes.latin1("ASKING");
 
     private final RedisDeployment deployment;
     private final @Nullable ServerNode only;
@@ -171,7 +170,7 @@ public final class LocalClient implements AutoCloseable {
         boolean asking = false;
         for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
             if (asking) {
-                ask(node, ASKING);
+                ask(node, node.member().clientNameOf("ASKING"));
             }
             RespValue reply = ask(node, words);
             if (!(reply instanceof RespValue.ErrorReply error)) {

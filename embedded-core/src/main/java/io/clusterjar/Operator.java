@@ -1,6 +1,7 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.Launcher;
+import io.clusterjar.launch.LinkAccess;
 import io.clusterjar.launch.Member;
 import io.clusterjar.node.NodeInside;
 import io.clusterjar.slot.SlotSet;
@@ -39,7 +40,7 @@ final class Operator {
             try {
                 Member member = launcher.add(master == null ? null : master.member());
                 added[0] = (ClusterNode) cluster.serverOf(member);
-            } catch (java.io.UncheckedIOException e) {
+            } catch (java.io.UncheckedIOException | LinkAccess.RejectedLinkException e) {
                 throw new StartFailedException("one more node cannot start: " + e.getMessage(), e);
             }
             cluster.lookWhoIsThere();
@@ -96,7 +97,10 @@ final class Operator {
                     .min(Comparator.comparingInt(
                             (ClusterNode master) -> cluster.replicasOf(master).size()))
                     .orElseThrow();
-            var unused = orphan.execute("CLUSTER", "REPLICATE", home.id());
+            if (orphan.isRunning()) {
+                Behind.atSafepoint(launcher, () -> LinkAccess.verifyReplica(orphan.member(), home.member()));
+            }
+            var unused = Backstage.administer(orphan, "CLUSTER", "REPLICATE", home.id());
         }
         Behind.atSafepoint(launcher, () -> {
             launcher.remove(node.member());

@@ -3,6 +3,7 @@ package io.clusterjar;
 import io.clusterjar.client.JavaReply;
 import io.clusterjar.client.Words;
 import io.clusterjar.launch.Launcher;
+import io.clusterjar.launch.LinkAccess;
 import io.clusterjar.launch.Member;
 import io.clusterjar.launch.Place;
 import io.clusterjar.net.Address;
@@ -546,6 +547,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     /** Waits until clients find all that was asked for. */
     void awaitReady() {
+        query(() -> {
+            LinkAccess.verify(launcher.members());
+            return null;
+        });
         if (!launcher.isWhole()) {
             await().standing("settled", this::isSettled);
             return;

@@ -47,7 +47,7 @@ final class SlotMover implements AutoCloseable {
 
     SlotMover(EmbeddedCluster cluster) {
         this.cluster = cluster;
-        this.links = new LocalLinks(cluster.launcher());
+        this.links = LocalLinks.administrative(cluster.launcher());
         this.strays = new StrayKeys(cluster);
     }
 
@@ -258,7 +258,7 @@ final class SlotMover implements AutoCloseable {
         String[] words = Stream.concat(Stream.of("CLUSTER", "SETSLOT", Integer.toString(slot)), Stream.of(how))
                 .toArray(String[]::new);
         try {
-            var unused = node.execute(words);
+            var unused = Backstage.administer(node, words);
         } catch (RedisErrorException refused) {
             throw new ClusterjarException(
                     node.name() + " refuses SETSLOT " + slot + " " + how[0] + ": " + refused.getMessage(), refused);

@@ -145,7 +145,7 @@ final class StrayKeys {
         if (words.length == 0) {
             return;
         }
-        byte[] reply = cluster.launcher().lives().execute(to.member(), words);
+        byte[] reply = cluster.launcher().lives().administer(to.member(), words);
         if (reply[0] == '-') {
             String error = new String(reply, 1, reply.length - 1, StandardCharsets.UTF_8).strip();
             throw new ClusterjarException(to.name() + " cannot take keys back from " + from.name() + ": " + error);

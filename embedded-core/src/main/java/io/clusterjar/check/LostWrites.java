@@ -162,9 +162,9 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
         try {
             Object reply =
                     switch (kind) {
-                        case MEMBERS -> owner.execute("SMEMBERS", key);
-                        case ELEMENTS -> owner.execute("LRANGE", key, "0", "-1");
-                        default -> owner.execute("GET", key);
+                        case MEMBERS -> Backstage.administer(owner, "SMEMBERS", key);
+                        case ELEMENTS -> Backstage.administer(owner, "LRANGE", key, "0", "-1");
+                        default -> Backstage.administer(owner, "GET", key);
                     };
             if (kind == Kind.READ) {
                 pending.ok((String) reply);

@@ -104,9 +104,9 @@ public final class WriteLedger {
     private static boolean holds(ClusterNode node, Kind kind, String key, String argument) {
         try {
             return switch (kind) {
-                case ADD -> Long.valueOf(1).equals(node.execute("SISMEMBER", key, argument));
-                case APPEND -> node.execute("LPOS", key, argument) != null;
-                default -> argument.equals(node.execute("GET", key));
+                case ADD -> Long.valueOf(1).equals(Backstage.administer(node, "SISMEMBER", key, argument));
+                case APPEND -> Backstage.administer(node, "LPOS", key, argument) != null;
+                default -> argument.equals(Backstage.administer(node, "GET", key));
             };
         } catch (RedisErrorException other) {
             return false; // it does not serve the key, or has something else there

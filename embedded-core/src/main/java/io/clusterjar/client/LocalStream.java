@@ -24,12 +24,24 @@ public final class LocalStream extends DirectStream {
     private @Nullable StreamHandler handler;
     private final RespWriter request = new RespWriter();
     private final RespReader replies = new RespReader();
+    private final boolean administrative;
     private boolean passesBy;
 
     /** Connects to the node at {@code node}, which takes the stream through {@code acceptor}. */
     public LocalStream(Address node, Net.StreamAcceptor acceptor) {
+        this(node, acceptor, false);
+    }
+
+    /** Connects as an application or, if {@code administrative}, as the deployment itself. */
+    public LocalStream(Address node, Net.StreamAcceptor acceptor, boolean administrative) {
         super(node, NOWHERE, ENDPOINT, StreamPlane.CLIENT);
+        this.administrative = administrative;
         this.handler = acceptor.onAccept(this);
+    }
+
+    @Override
+    public boolean isAdministrative() {
+        return administrative;
     }
 
     /** Hands a command to the node. Its reply can be taken after the node's turn, unless the node lets it wait. */

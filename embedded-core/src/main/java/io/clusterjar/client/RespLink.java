@@ -43,6 +43,11 @@ public final class RespLink implements StreamHandler {
 
     /** Hears what becomes of the connection. */
     public interface Owner {
+        /** See {@link StreamHandler#connectsAsAdministrator}. */
+        default boolean connectsAsAdministrator() {
+            return false;
+        }
+
         /** It is made; what waited has been sent. */
         default void onOpen() {}
 
@@ -87,6 +92,11 @@ public final class RespLink implements StreamHandler {
             connectTimer = timers.after(timeoutMs, () -> end(CloseCause.TIMED_OUT));
         }
         return this;
+    }
+
+    @Override
+    public boolean connectsAsAdministrator() {
+        return owner.connectsAsAdministrator();
     }
 
     /** What it goes over. */

@@ -48,6 +48,12 @@ public final class Arrival {
         present.forEach(agent -> agent.welcome(line.toString()));
     }
 
+    /** Opens the bus links to a new node now instead of at the next cron run, so that it misses no broadcast. */
+    public static void connect(List<ClusterAgent> present) {
+        present.forEach(agent ->
+                agent.brain().membership().connectAll(agent.engine().clock().nowMs()));
+    }
+
     /** Lets all who stay forget the node of that id. */
     public static void leave(String id, List<ClusterAgent> staying) {
         staying.forEach(agent -> agent.forget(id));

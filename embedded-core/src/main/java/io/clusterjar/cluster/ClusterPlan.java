@@ -1,5 +1,6 @@
 package io.clusterjar.cluster;
 
+import io.clusterjar.gossip.Announcement;
 import io.clusterjar.gossip.ClusterState;
 import io.clusterjar.gossip.Identity;
 import io.clusterjar.gossip.Ids;
@@ -28,11 +29,13 @@ public record ClusterPlan(List<Member> members, int masters) {
      * @param address where clients reach it, as other nodes see it; its port is 0 when they all use TLS
      * @param tlsPort where clients reach it that use TLS, or 0
      * @param busPort its bus port
+     * @param announced its other announced settings
      */
-    public record Member(Identity identity, String shardId, Address address, int tlsPort, int busPort) {
+    public record Member(
+            Identity identity, String shardId, Address address, int tlsPort, int busPort, Announcement announced) {
         /** A node of that id, without TLS. */
         public Member(String id, String shardId, Address address, int busPort) {
-            this(new Identity(id, address.host()), shardId, address, 0, busPort);
+            this(new Identity(id, address.host()), shardId, address, 0, busPort, Announcement.NONE);
         }
 
         /** Checks the ids. */
@@ -52,9 +55,14 @@ public record ClusterPlan(List<Member> members, int masters) {
         /** Appends its line of a nodes.conf, which slots may follow; {@code master} is null when it is one. */
         void line(StringBuilder text, boolean myself, @Nullable Member master, long epoch) {
             text.append(id()).append(' ').append(address).append('@').append(busPort);
-            text.append(",,tls-port=").append(tlsPort).append(",shard-id=");
+            text.append(',').append(announced.hostname()).append(",tls-port=").append(tlsPort);
+            if (!announced.nodename().isEmpty()) {
+                text.append(",nodename=").append(announced.nodename());
+            }
+            text.append(",shard-id=");
             text.append(master == null ? shardId : master.shardId).append(' ');
-            text.append(myself ? "myself," : "").append(master == null ? "master " : "slave ");
+            text.append(myself ? "myself," : "").append(master == null ? "master" : "slave");
+            text.append(announced.noFailover() ? ",nofailover " : " ");
             text.append(master == null ? "-" : master.id());
             text.append(" 0 ").append(myself ? 0 : 1).append(' ').append(epoch).append(" connected");
         }

@@ -162,6 +162,7 @@ final class MigrateCommands implements CommandGroup {
                 replace,
                 user,
                 password,
-                keys);
+                keys,
+                EngineCall.of(call).session().isAdministrative());
     }
 }

@@ -30,13 +30,15 @@ final class Migration {
             boolean replace,
             byte @Nullable [] user,
             byte @Nullable [] password,
-            List<byte[]> keys) {
+            List<byte[]> keys,
+            boolean administrative) {
         Order withKeys(List<byte[]> present) {
-            return new Order(host, port, database, timeoutMs, copy, replace, user, password, present);
+            return new Order(host, port, database, timeoutMs, copy, replace, user, password, present, administrative);
         }
 
+        /** Returns the key of the cached connection. Applications never share one with the deployment. */
         String target() {
-            return host + ":" + port;
+            return (administrative ? "admin " : "client ") + host + ":" + port;
         }
     }
 
@@ -85,7 +87,7 @@ final class Migration {
         preambleReplies = 0;
         byte[] password = order.password;
         byte[] user = order.user;
-        if (password != null) {
+        if (password != null && !order.administrative) {
             out.array(user == null ? 2 : 3);
             out.bulk("AUTH");
             if (user != null) {

@@ -13,14 +13,16 @@ import io.clusterjar.protocol.RespWriter;
 final class MigrationSocket implements RespLink.Owner {
     private final Migrations owner;
     private final RespLink link;
+    private final boolean administrative;
     final String target;
     boolean opened;
     long database = -1;
     long lastUsedMs;
 
-    MigrationSocket(Migrations owner, String target, Net net, Door at) {
+    MigrationSocket(Migrations owner, Migration.Order order, Net net, Door at) {
         this.owner = owner;
-        this.target = target;
+        this.target = order.target();
+        this.administrative = order.administrative();
         this.link = new RespLink(handler -> net.connect(at, handler), this);
     }
 
@@ -56,6 +58,11 @@ final class MigrationSocket implements RespLink.Owner {
     void cut() {
         link.stream().reset();
         link.close();
+    }
+
+    @Override
+    public boolean connectsAsAdministrator() {
+        return administrative;
     }
 
     @Override

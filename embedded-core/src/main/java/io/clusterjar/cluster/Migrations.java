@@ -108,7 +108,7 @@ final class Migrations {
         if (sockets.size() >= SOCKET_LIMIT) {
             drop(sockets.values().iterator().next());
         }
-        MigrationSocket socket = new MigrationSocket(this, migration.order.target(), net, target);
+        MigrationSocket socket = new MigrationSocket(this, migration.order, net, target);
         runningOn = socket;
         sockets.put(socket.target, socket);
     }

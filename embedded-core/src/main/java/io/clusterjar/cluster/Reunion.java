@@ -132,6 +132,7 @@ public final class Reunion {
         ClusterPlan.Member member = byId.get(node.id());
         if (member != null) {
             isAt(node, member);
+            member.announced().applyTo(node);
             node.isBack();
             node.share(member.identity(), member.shardId());
             return;

@@ -23,6 +23,14 @@ public final class Access {
                     + "password for the default user. NOTE: You only need to do one of the above things in order for "
                     + "the server to start accepting connections from the outside.";
 
+    /** The reply to {@code AUTH} with wrong credentials. */
+    public static final String WRONGPASS = "WRONGPASS invalid username-password pair or user is disabled.";
+
+    /** The reply to {@code AUTH password} if the default user has no password. */
+    public static final String NO_PASSWORD_CONFIGURED =
+            "ERR AUTH <password> called without any password configured for the default user. Are "
+                    + "you sure your configuration is correct?";
+
     private final ServerConfig config;
     private final Users users;
 

@@ -76,7 +76,35 @@ public final class CommandTable {
 
     /** The command or subcommand that a request names; a container when the subcommand is missing or unknown. */
     public @Nullable Command find(Args args) {
-        Command command = find(args.buffer(), args.offset(0), args.length(0));
+        return find(byName, args);
+    }
+
+    /** Finds the command of a request under the names that are valid for its caller. */
+    @Nullable
+    Command find(Args args, Caller caller) {
+        if (byName == byOwnName) {
+            return find(args);
+        }
+        if (caller.session().isAdministrative()) {
+            return find(byOwnName, args);
+        }
+        return caller.kind() == Caller.Kind.MASTER ? findPropagated(args) : find(args);
+    }
+
+    /**
+     * Finds a command of the replication stream or the AOF. The commands that a slot migration propagates also keep their
+     * original names. Otherwise replicas would lose migrated keys when one of them is renamed.
+     */
+    @Nullable
+    Command findPropagated(Args args) {
+        Command command = find(args);
+        boolean migrates =
+                command == null && (args.is(0, "del") || args.is(0, "restore") || args.is(0, "restore-asking"));
+        return migrates ? find(byOwnName, args) : command;
+    }
+
+    private static @Nullable Command find(NameTable<Command> table, Args args) {
+        Command command = table.find(args.buffer(), args.offset(0), args.length(0));
         if (command == null || !command.isContainer() || args.count() < 2) {
             return command;
         }

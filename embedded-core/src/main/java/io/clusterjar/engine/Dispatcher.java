@@ -178,7 +178,7 @@ final class Dispatcher {
      * @param again whether it was seen before and had to wait
      */
     void process(Connection client, Args args, boolean again) {
-        Command command = commands.find(args);
+        Command command = commands.find(args, client.caller);
         if (command == null && isAttack(args)) {
             engine.log()
                     .fault("Possible SECURITY ATTACK detected. Client " + client.from()
@@ -558,8 +558,11 @@ final class Dispatcher {
     }
 
     /** Asks for one thing in the name of somebody who has no connection; the reply as RESP2 bytes. */
-    byte[] ask(Caller.Kind kind, int database, Args args) {
+    byte[] ask(Caller.Kind kind, boolean administrative, int database, Args args) {
         Connection visitor = engine.clients().visitor(kind);
+        if (administrative) {
+            visitor.session.makeAdministrative(engine.access().users().superuser());
+        }
         visitor.session.database(database);
         visitor.session.readOnly(true);
         process(visitor, args, false);

@@ -446,6 +446,9 @@ public final class Engine implements Net.StreamAcceptor {
     public Connection onAccept(Stream stream) {
         time.read();
         Connection client = clients.accept(stream);
+        if (stream.isAdministrative()) {
+            client.session.makeAdministrative(access().users().superuser());
+        }
         client.touch(); // it takes memory
         return client;
     }
@@ -518,7 +521,13 @@ public final class Engine implements Net.StreamAcceptor {
      */
     public byte[] execute(int database, Args args) {
         startBatch();
-        return dispatcher.ask(Caller.Kind.GUEST, database, args);
+        return dispatcher.ask(Caller.Kind.GUEST, false, database, args);
+    }
+
+    /** Runs a command like {@link #execute} in database 0, but under its original name. */
+    public byte[] administer(Args args) {
+        startBatch();
+        return dispatcher.ask(Caller.Kind.GUEST, true, 0, args);
     }
 
     /**
@@ -537,7 +546,7 @@ public final class Engine implements Net.StreamAcceptor {
     /** Runs a command for the node itself, whatever state it is in; nobody hears the reply. */
     public void carryOut(int database, Args args) {
         startBatch();
-        byte[] reply = dispatcher.ask(Caller.Kind.NODE, database, args);
+        byte[] reply = dispatcher.ask(Caller.Kind.NODE, true, database, args);
         assert reply[0] != '-' : Bytes.text(reply);
     }
 

@@ -25,7 +25,7 @@ public final class Replay implements AutoCloseable {
 
     /** Whether there is such a command. */
     public boolean knows(Args words) {
-        return engine.commands().find(words) != null;
+        return engine.commands().findPropagated(words) != null;
     }
 
     /**
@@ -35,7 +35,7 @@ public final class Replay implements AutoCloseable {
      * @throws PropagationPanic if the command fails and {@code propagation-error-behavior} is {@code panic}
      */
     public void run(Args words, boolean inTransaction) {
-        Command command = engine.commands().find(words);
+        Command command = engine.commands().findPropagated(words);
         if (command == null) {
             throw new IllegalArgumentException("no command: " + words.text(0));
         }

@@ -16,6 +16,7 @@ public final class Session {
     final ReplyMode replies = new ReplyMode();
     private User user;
     private boolean authenticated = true;
+    private boolean administrative;
     private String name = "";
     private int database;
     private boolean readOnly;
@@ -68,6 +69,17 @@ public final class Session {
     void authenticate(User user, boolean proven) {
         this.user = user;
         authenticated = proven;
+    }
+
+    /** Returns true if the deployment's own operations use this session. They call commands by their original names. */
+    public boolean isAdministrative() {
+        return administrative;
+    }
+
+    /** Exempts this session from ACL rules and from {@code rename-command}. */
+    void makeAdministrative(User superuser) {
+        authenticate(superuser, true);
+        administrative = true;
     }
 
     /** {@code CLIENT SETNAME}; empty when it has none. */

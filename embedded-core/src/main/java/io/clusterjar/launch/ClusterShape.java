@@ -68,6 +68,16 @@ public record ClusterShape(int masters, int replicasPerMaster, boolean joined) i
     }
 
     @Override
+    public void connect(List<Member> present) {
+        if (joined) {
+            Arrival.connect(present.stream()
+                    .filter(member -> member.state() == Member.State.RUNNING && member.hasStarted())
+                    .map(member -> member.node().cluster())
+                    .toList());
+        }
+    }
+
+    @Override
     public void leave(List<Member> staying, Member gone) {
         Arrival.leave(
                 gone.facts().id(),

@@ -46,6 +46,9 @@ public interface Formation {
      */
     default void join(List<Member> present, Member newcomer, @Nullable Member master) {}
 
+    /** Connects the other nodes to a node that has {@link #join joined} and started. */
+    default void connect(List<Member> present) {}
+
     /** Lets those who stay forget one who has left and is down, as the deployment goes on. */
     default void leave(List<Member> staying, Member gone) {}
 

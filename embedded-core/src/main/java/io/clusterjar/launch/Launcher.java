@@ -31,6 +31,7 @@ public final class Launcher implements AutoCloseable {
     private final Lives lives;
     private final Proxies proxies;
     private volatile boolean whole = true;
+    private volatile boolean replayable;
 
     private Launcher(LaunchSpec spec, World world, Formation formation) {
         this.spec = spec;
@@ -268,6 +269,9 @@ public final class Launcher implements AutoCloseable {
             try {
                 member.wipe(); // an earlier deployment may have had one of that name in this directory
                 lives.bring(member);
+                if (master != null) {
+                    LinkAccess.verifyReplica(member, master);
+                }
                 formation.join(members(), member, master);
                 member.start();
             } catch (RuntimeException | Error e) {
@@ -276,12 +280,20 @@ public final class Launcher implements AutoCloseable {
                 world.releasePorts(member.name());
                 throw e;
             }
+            if (!replayable) {
+                formation.connect(members());
+            }
             roster.add(member);
             noteWhoIsThere();
             member.tellAll();
             added[0] = member;
         });
         return added[0];
+    }
+
+    /** Keeps the packet timing that stored replay lines depend on: links to an added node open at the next cron run. */
+    public void keepReplayable() {
+        replayable = true;
     }
 
     /** Ends a node in order and for good: the others forget it, and its files are gone. */
@@ -326,6 +338,8 @@ public final class Launcher implements AutoCloseable {
             recorder.clear();
             requests.beginAnew();
             Leaders leaders = Leaders.among(members());
+            members().stream().filter(member -> !member.isDown()).forEach(member -> member.resident()
+                    .releaseMovedPorts());
             for (Member member : members()) {
                 if (member.isAsleep()) {
                     lives.crash(member); // it would hear of nothing before it wakes
@@ -335,6 +349,7 @@ public final class Launcher implements AutoCloseable {
                     lives.bring(member);
                 }
                 member.resident().beginAnew(member.place().config());
+                lives.recordMove(member);
             }
             formation.form(members());
             whole = formation.makesWhole();

@@ -1,7 +1,6 @@
 package io.clusterjar.launch;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.config.Renaming;
 import io.clusterjar.protocol.Args;
 import java.util.List;
 
@@ -25,11 +24,10 @@ record Leaders(List<Member> masters) {
      */
     void sendClientsAway() {
         for (Member member : masters) {
-            String client = Renaming.nameOf("CLIENT", member.place().config().renamed());
-            if (!member.beginsAsMaster() && !client.isEmpty()) { // else sentinels cannot do it either
+            if (!member.beginsAsMaster()) {
                 for (String type : List.of("normal", "pubsub")) {
-                    var unused = member.execute(Args.of(
-                            Bytes.latin1(client), Bytes.latin1("KILL"), Bytes.latin1("TYPE"), Bytes.latin1(type)));
+                    var unused = member.administer(Args.of(
+                            Bytes.latin1("CLIENT"), Bytes.latin1("KILL"), Bytes.latin1("TYPE"), Bytes.latin1(type)));
                 }
             }
         }

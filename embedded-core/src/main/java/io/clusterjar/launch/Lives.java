@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,9 +94,7 @@ public final class Lives {
                     () -> {
                         resident.endTurn();
                         look(watch, host);
-                        if (member.moved()) {
-                            recorder.address(lane, resident.address());
-                        }
+                        recordMove(member);
                     },
                     failure -> failed(member, failure));
             member.came(host, resident, watch);
@@ -105,6 +104,13 @@ public final class Lives {
         } catch (RuntimeException | Error e) {
             host.kill();
             throw e;
+        }
+    }
+
+    /** Updates the address of a node that has changed its port or host. */
+    void recordMove(Member member) {
+        if (member.moved()) {
+            recorder.address(lane(member), member.address());
         }
     }
 
@@ -271,18 +277,33 @@ public final class Lives {
      * still, it lets them do so until then.
      */
     public byte[] execute(Member member, String... words) {
+        Args args = Args.of(utf8(words));
+        return visit(member, () -> member.execute(args));
+    }
+
+    private static byte[][] utf8(String... words) {
         byte[][] bytes = new byte[words.length][];
         for (int i = 0; i < words.length; i++) {
             bytes[i] = words[i].getBytes(StandardCharsets.UTF_8);
         }
-        return execute(member, bytes);
+        return bytes;
     }
 
-    /** As {@link #execute(Member, String...)}, for words that are no text. */
-    public byte[] execute(Member member, byte[]... words) {
+    /** Runs a command like {@link #execute}, but under its original name, whatever {@code rename-command} configures. */
+    public byte[] administer(Member member, String... words) {
+        return administer(member, utf8(words));
+    }
+
+    /** Runs a command with binary arguments. See {@link #administer(Member, String...)}. */
+    public byte[] administer(Member member, byte[]... words) {
+        Args args = Args.of(words);
+        return visit(member, () -> member.administer(args));
+    }
+
+    private byte[] visit(Member member, Supplier<byte[]> command) {
         boolean waits = world.mayWait();
         NodeHost host = member.host();
-        Visit visit = new Visit(member, Args.of(words));
+        Visit visit = new Visit(member, command);
         boolean isOver = ask(member, () -> waits && !host.standsStill() ? visit.begin() : visit.finish());
         if (!isOver) {
             await(member, host, visit);

@@ -13,13 +13,12 @@ import org.jspecify.annotations.Nullable;
  * One in-JVM client's connections, one to each node that it has asked. Used by one thread, which is not a node's own.
  */
 public final class LocalLinks implements AutoCloseable {
-    private static final byte[] AUTH = {'A', 'U', 'T', 'H'};
-
     /** Who a client is to the nodes. */
     public record Login(String user, String password) {}
 
     private final Launcher launcher;
     private final @Nullable Login login;
+    private final boolean administrative;
     private final IdentityHashMap<Member, LocalStream> links = new IdentityHashMap<>();
     private final Introduction introduction = new Introduction();
     /** What the connection that is {@link #entering} has to say yet before it asks for anything. */
@@ -36,8 +35,18 @@ public final class LocalLinks implements AutoCloseable {
 
     /** Without connections yet, for a user of the nodes; null for whoever holds the deployment. */
     public LocalLinks(Launcher launcher, @Nullable Login login) {
+        this(launcher, login, false);
+    }
+
+    private LocalLinks(Launcher launcher, @Nullable Login login, boolean administrative) {
         this.launcher = launcher;
         this.login = login;
+        this.administrative = administrative;
+    }
+
+    /** Creates connections for the deployment's own operations, exempt from ACL rules and {@code rename-command}. */
+    public static LocalLinks administrative(Launcher launcher) {
+        return new LocalLinks(launcher, null, true);
     }
 
     /**
@@ -107,7 +116,7 @@ public final class LocalLinks implements AutoCloseable {
                         member.name() + " has lost the connection of this transaction, and with it the"
                                 + " transaction: nothing of it was done");
             }
-            link = member.connectLocally();
+            link = member.connectLocally(administrative);
             links.put(member, link);
             enter(member, link);
         }
@@ -128,10 +137,11 @@ public final class LocalLinks implements AutoCloseable {
         entering = link;
         String password =
                 member.kind() == Place.Kind.SENTINEL ? member.place().config().password() : launcher.password();
+        byte[] auth = member.clientNameOf("AUTH");
         if (login != null) {
-            greetings.add(new byte[][] {AUTH, Bytes.utf8(login.user()), Bytes.utf8(login.password())});
-        } else if (!password.isEmpty()) {
-            link.send(AUTH, Bytes.utf8(password));
+            greetings.add(new byte[][] {auth, Bytes.utf8(login.user()), Bytes.utf8(login.password())});
+        } else if (!password.isEmpty() && !administrative) {
+            link.send(auth, Bytes.utf8(password));
             member.endTurn();
             if (reply(link) == null) { // when the password was changed meanwhile, the next reply says so
                 link.passByReply();

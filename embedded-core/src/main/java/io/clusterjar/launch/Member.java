@@ -1,9 +1,12 @@
 package io.clusterjar.launch;
 
+import io.clusterjar.base.Bytes;
 import io.clusterjar.client.LocalStream;
 import io.clusterjar.command.CommandSpec;
+import io.clusterjar.config.Renaming;
 import io.clusterjar.launch.DeploymentRecord.Part;
 import io.clusterjar.net.Address;
+import io.clusterjar.node.ClientDoors;
 import io.clusterjar.node.NodeFacts;
 import io.clusterjar.node.RedisNode;
 import io.clusterjar.node.RedisResident;
@@ -31,7 +34,15 @@ public final class Member {
     public boolean isAt(@Nullable Address place) {
         RedisResident living = node;
         Address there = place == null ? null : place.nearby();
-        return there != null && (there.equals(address.nearby()) || living != null && living.listensAt(there));
+        if (there == null) {
+            return false;
+        }
+        if (there.equals(address.nearby())) {
+            return true;
+        }
+        return living != null
+                ? living.listensAt(there)
+                : there.port() == address.port() && ClientDoors.isBoundTo(this.place.config(), address, there.host());
     }
 
     /** What became of the node's process. */
@@ -160,6 +171,12 @@ public final class Member {
         return living(resident);
     }
 
+    /** Returns the name under which clients call a command, or the original name if the command is disabled. */
+    public byte[] clientNameOf(String command) {
+        String name = Renaming.nameOf(command, place.config().renamed());
+        return Bytes.latin1(name.isEmpty() ? command : name);
+    }
+
     /** The value that a parameter has after each start, as people write it. */
     public String firstParameter(String parameter) {
         return place.config().asWritten(parameter);
@@ -225,6 +242,11 @@ public final class Member {
                 : living(node).execute(words);
     }
 
+    /** See {@link RedisResident#administer}. */
+    byte[] administer(Args words) {
+        return living(node).administer(words);
+    }
+
     /** As {@link io.clusterjar.node.Resident#survives}. */
     boolean survives(OutOfMemoryError error) {
         return resident == null || resident.survives(error);
@@ -287,9 +309,10 @@ public final class Member {
     }
 
     /** Lets a client in that is within the JVM. Its stream ends with the node. */
-    LocalStream connectLocally() {
+    LocalStream connectLocally(boolean administrative) {
         guests.removeIf(guest -> !guest.isOpen());
-        LocalStream guest = resident().connectLocally();
+        LocalStream guest =
+                administrative ? node().connectAsAdministrator() : resident().connectLocally();
         guests.add(guest);
         return guest;
     }

@@ -1,7 +1,9 @@
 package io.clusterjar.launch;
 
+import io.clusterjar.config.ConfigKey;
 import io.clusterjar.launch.DeploymentRecord.Part;
 import io.clusterjar.net.Address;
+import io.clusterjar.node.ClientDoors;
 import io.clusterjar.sentinel.SentinelServer;
 import io.clusterjar.sentinel.brain.InstanceAddress;
 import io.clusterjar.sentinel.brain.MonitoredMaster;
@@ -108,20 +110,40 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
         return address.host() + " " + address.port();
     }
 
+    /** Returns the address under which sentinels would discover a server that announces the given host. */
+    private String discovered(Member server, String announced) {
+        boolean resolves = InstanceAddress.isLiteral(announced)
+                || option("resolve-hostnames").equalsIgnoreCase("yes");
+        Address address = server.address();
+        String host = ClientDoors.hostForPeers(server.place().config(), address, resolves ? announced : "");
+        return place(new Address(host, address.port()));
+    }
+
+    /** Returns the value of a global Sentinel option, or an empty string. */
+    private String option(String name) {
+        String prefix = name + " \"";
+        return options.stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length(), line.length() - 1))
+                .findFirst()
+                .orElse("");
+    }
+
     private List<String> known(List<Member> members, List<Member> masters, SentinelServer to) {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             lines.add(monitor(i, masters));
             for (int node : group(i)) {
                 if (members.get(node) != masters.get(i)) {
-                    lines.add("known-replica " + names.get(i) + " "
-                            + place(members.get(node).address()));
+                    Member replica = members.get(node);
+                    String announced = replica.firstParameter(ConfigKey.REPLICA_ANNOUNCE_IP.configName());
+                    lines.add("known-replica " + names.get(i) + " " + discovered(replica, announced));
                 }
             }
             for (Member member : members.subList(nodes(), members.size())) {
                 SentinelServer other = member.sentinel();
                 if (other != to) {
-                    lines.add("known-sentinel " + names.get(i) + " " + place(other.address()) + " "
+                    lines.add("known-sentinel " + names.get(i) + " " + discovered(member, option("announce-ip")) + " "
                             + other.brain().id());
                 }
             }

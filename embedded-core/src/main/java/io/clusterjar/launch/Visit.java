@@ -1,26 +1,26 @@
 package io.clusterjar.launch;
 
-import io.clusterjar.protocol.Args;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A command that somebody runs on a node from inside, and what clients would wait for. Used between turns. */
 final class Visit {
     private final Member member;
-    private final Args words;
+    private final Supplier<byte[]> command;
     private byte @Nullable [] reply;
     private @Nullable BooleanSupplier promise;
 
-    Visit(Member member, Args words) {
+    Visit(Member member, Supplier<byte[]> command) {
         this.member = member;
-        this.words = words;
+        this.command = command;
     }
 
     /** Runs the command when clients have their turn, at once if they have; whether it is over. */
     boolean begin() {
         member.inTurn(() -> {
             if (reply == null) {
-                reply = member.execute(words);
+                reply = command.get();
                 promise = member.promise(false);
             }
         });
@@ -30,7 +30,7 @@ final class Visit {
     /** Does at once all that is left, whoever waits meanwhile. */
     boolean finish() {
         if (reply == null) {
-            reply = member.execute(words);
+            reply = command.get();
         }
         promise = member.promise(true);
         return isOver();

@@ -51,6 +51,14 @@ public interface Stream {
     /** The name by which the network knows who stands at the other side, such as a client view or another node. */
     String other();
 
+    /**
+     * Returns true if the deployment opened this accepted stream for one of its own operations. The mark is passed in
+     * memory, so a stream from a socket never has it.
+     */
+    default boolean isAdministrative() {
+        return false;
+    }
+
     /** What the stream carries. */
     StreamPlane plane();
 

@@ -2,6 +2,11 @@ package io.clusterjar.net;
 
 /** Hears what happens on a stream, on the node's own thread. */
 public interface StreamHandler {
+    /** Returns true if the accepting side should see the stream as {@link Stream#isAdministrative administrative}. */
+    default boolean connectsAsAdministrator() {
+        return false;
+    }
+
     /** A stream that this side opened is connected. Not called for accepted streams. */
     default void onOpen(Stream stream) {}
 

@@ -99,6 +99,33 @@ public final class ClientDoors {
         config.onChange(ConfigKey.BIND, () -> follow(bind(), "Failed to bind to specified addresses."));
     }
 
+    /** Returns true if a server with this {@code bind} setting accepts connections from this machine at {@code host}. */
+    public static boolean isBoundTo(ServerConfig config, Address home, String host) {
+        Address wanted = new Address(host, home.port()).nearby();
+        List<Interface> interfaces = Interface.of(config);
+        if (!Interface.reach(interfaces, home.host())) {
+            return wanted.equals(home.nearby()); // the constructor replaces such a setting
+        }
+        return interfaces.stream()
+                .anyMatch(at -> at.isAll() ? wanted.isLoopback() : at.host().equals(wanted.host()));
+    }
+
+    /**
+     * Returns the host under which peers know a server: the announced host if the server listens there, otherwise the
+     * source address of its connections.
+     *
+     * @param announced empty if the server announces no host
+     */
+    public static String hostForPeers(ServerConfig config, Address home, String announced) {
+        if (!announced.isEmpty() && isBoundTo(config, home, announced)) {
+            return announced;
+        }
+        List<Interface> interfaces = Interface.of(config);
+        String first =
+                Interface.reach(interfaces, home.host()) ? interfaces.get(0).host() : home.host();
+        return new Address(first, home.port()).nearby().host();
+    }
+
     /** Where others reach the node: without TLS, if they can. */
     public Address address() {
         return address;
@@ -120,6 +147,15 @@ public final class ClientDoors {
         ServerConfig again = first.copy();
         atHome.forEach(again::set);
         return again;
+    }
+
+    /** Closes the listeners that {@code CONFIG SET} has moved. Restoring {@link #atHome} reopens them at their first ports. */
+    public void releaseMovedPorts() {
+        for (Entrance entrance : List.of(plain, tls)) {
+            if (!config.text(entrance.portKey).equals(atHome.get(entrance.portKey))) {
+                entrance.close();
+            }
+        }
     }
 
     /** Lets nobody in any more; who is connected stays. */

@@ -2,6 +2,8 @@ package io.clusterjar.node;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.cluster.ClusterAgent;
+import io.clusterjar.config.ServerConfig;
+import io.clusterjar.engine.DryRun;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.gossip.KnownNode;
 import io.clusterjar.gossip.NodeFlag;
@@ -27,6 +29,16 @@ public final class NodeInside {
         this.engine = engine;
         this.replication = replication;
         this.cluster = cluster;
+    }
+
+    /** Returns the node's current configuration. */
+    public ServerConfig config() {
+        return engine.config();
+    }
+
+    /** Simulates a new client connection. */
+    public DryRun dryRun() {
+        return new DryRun(engine);
     }
 
     /** The digest of its data, as {@code DEBUG DIGEST} tells it. */

@@ -29,6 +29,7 @@ import io.clusterjar.engine.saving.Saving;
 import io.clusterjar.engine.scripting.Scripts;
 import io.clusterjar.engine.server.EngineCommands;
 import io.clusterjar.engine.server.InfoSections;
+import io.clusterjar.gossip.Announcement;
 import io.clusterjar.gossip.ClusterState;
 import io.clusterjar.gossip.Identity;
 import io.clusterjar.gossip.KnownNode;
@@ -209,6 +210,7 @@ public final class RedisNode implements RedisResident {
             checkpoints.start();
         }
         if (cluster != null) {
+            cluster.brain().membership().announceAnew();
             cluster.start();
         }
     }
@@ -333,6 +335,11 @@ public final class RedisNode implements RedisResident {
         commands.beginAnew();
     }
 
+    @Override
+    public void releaseMovedPorts() {
+        doors.releaseMovedPorts();
+    }
+
     /** Takes a place in a new cluster, before {@link #start()}. */
     public void adopt(ClusterPlan plan, int index) {
         cluster().adopt(plan, index);
@@ -349,12 +356,17 @@ public final class RedisNode implements RedisResident {
     /** What a new cluster must know of it. */
     public ClusterPlan.Member planMember() {
         ClusterAgent agent = cluster();
+        String host = ClientDoors.hostForPeers(config, address(), config.text(ConfigKey.CLUSTER_ANNOUNCE_IP));
         return new ClusterPlan.Member(
-                new Identity(agent.id(), address().host()),
+                new Identity(agent.id(), host),
                 agent.shardId(),
-                address().withPort(config.integer(ConfigKey.PORT)),
+                new Address(host, config.integer(ConfigKey.PORT)),
                 config.integer(ConfigKey.TLS_PORT),
-                agent.busAddress().port());
+                agent.busAddress().port(),
+                new Announcement(
+                        config.text(ConfigKey.CLUSTER_ANNOUNCE_HOSTNAME),
+                        config.text(ConfigKey.CLUSTER_ANNOUNCE_HUMAN_NODENAME),
+                        config.flag(ConfigKey.CLUSTER_REPLICA_NO_FAILOVER)));
     }
 
     @Override
@@ -365,6 +377,11 @@ public final class RedisNode implements RedisResident {
     @Override
     public LocalStream connectLocally() {
         return new LocalStream(address(), doors.acceptor());
+    }
+
+    /** Opens an in-JVM connection that is exempt from ACL rules and from {@code rename-command}. */
+    public LocalStream connectAsAdministrator() {
+        return new LocalStream(address(), doors.acceptor(), true);
     }
 
     @Override
@@ -387,6 +404,12 @@ public final class RedisNode implements RedisResident {
     public byte[] execute(Args words) {
         scripts.hurry();
         return engine.execute(0, words);
+    }
+
+    @Override
+    public byte[] administer(Args words) {
+        scripts.hurry();
+        return engine.administer(words);
     }
 
     @Override
@@ -439,10 +462,17 @@ public final class RedisNode implements RedisResident {
 
     @Override
     public boolean listensAt(Address place) {
-        return place.host().equals(address().host())
-                && place.port() != 0
+        return place.port() != 0
                 && (place.port() == config.integer(ConfigKey.PORT)
-                        || place.port() == config.integer(ConfigKey.TLS_PORT));
+                        || place.port() == config.integer(ConfigKey.TLS_PORT))
+                && ClientDoors.isBoundTo(config, address(), place.host());
+    }
+
+    /** Returns the address by which the deployment knows a peer. All its nodes are bound to the same hosts. */
+    private Address addressOf(KnownNode peer) {
+        String ip = peer.ip();
+        boolean isAlias = !ip.equals(address().host()) && ClientDoors.isBoundTo(config, address(), ip);
+        return new Address(isAlias ? address().host() : ip, peer.anyPort());
     }
 
     @Override
@@ -483,11 +513,11 @@ public final class RedisNode implements RedisResident {
                 flagged(state, NodeFlag.FAIL));
     }
 
-    private static Set<Address> flagged(ClusterState state, int flag) {
+    private Set<Address> flagged(ClusterState state, int flag) {
         Set<Address> found = new LinkedHashSet<>();
         for (KnownNode node : state.nodes()) {
             if (node.is(flag) && !node.ip().isEmpty()) {
-                found.add(new Address(node.ip(), node.anyPort()));
+                found.add(addressOf(node));
             }
         }
         return found;
@@ -577,7 +607,7 @@ public final class RedisNode implements RedisResident {
     @Override
     public Optional<Address> ownerOf(int slot) {
         KnownNode owner = cluster == null ? null : cluster.state().owner(slot);
-        return owner == null ? Optional.empty() : Optional.of(new Address(owner.ip(), owner.anyPort()));
+        return owner == null ? Optional.empty() : Optional.of(addressOf(owner));
     }
 
     @Override

@@ -47,6 +47,11 @@ public interface RedisResident extends Resident {
      */
     byte[] execute(Args words);
 
+    /** Runs a command like {@link #execute}, but under its original name, whatever {@code rename-command} configures. */
+    default byte[] administer(Args words) {
+        return execute(words);
+    }
+
     /** Runs {@code visit} when a client would have his turn: at once, but where a script keeps others waiting. */
     default void inTurn(Runnable visit) {
         visit.run();

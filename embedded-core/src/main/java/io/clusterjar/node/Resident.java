@@ -43,6 +43,12 @@ public interface Resident {
     void close();
 
     /**
+     * Stops listening on ports that {@code CONFIG SET} has assigned, because another server may need one of them back.
+     * {@link #beginAnew} must follow.
+     */
+    default void releaseMovedPorts() {}
+
+    /**
      * Forgets everything but who it is and who is connected, and what was changed of {@code first}, the parameters that
      * it began with. {@link #start} may follow.
      */

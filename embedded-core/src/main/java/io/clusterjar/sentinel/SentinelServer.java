@@ -8,6 +8,7 @@ import io.clusterjar.config.ConfigFile;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.Connection;
+import io.clusterjar.engine.DryRun;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.ServerMode;
 import io.clusterjar.engine.server.EngineCommands;
@@ -244,6 +245,11 @@ public final class SentinelServer implements Resident {
         commands.beginAnew();
     }
 
+    @Override
+    public void releaseMovedPorts() {
+        doors.releaseMovedPorts();
+    }
+
     void exit() {
         life.exit();
     }
@@ -281,6 +287,11 @@ public final class SentinelServer implements Resident {
     /** Runs a command as for a client that may everything; the reply as RESP2 bytes. */
     public byte[] execute(Args words) {
         return engine.execute(0, words);
+    }
+
+    /** Simulates a new client connection. */
+    public DryRun dryRun() {
+        return new DryRun(engine);
     }
 
     /** The commands that it knows, subcommands after their containers. */

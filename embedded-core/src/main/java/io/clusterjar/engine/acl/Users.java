@@ -17,6 +17,7 @@ public final class Users {
     private final BooleanSupplier channelsOpen;
     private final TreeMap<String, User> byName = new TreeMap<>();
     private final User first;
+    private @Nullable User superuser;
 
     /**
      * Only the first one, who may everything and needs no password.
@@ -32,9 +33,22 @@ public final class Users {
         openFirst();
     }
 
+    /** Returns an unrestricted user that is not in the user table, so no ACL command can change or select it. */
+    public User superuser() {
+        if (superuser == null) {
+            superuser = new User("(superuser)", this);
+            allowEverything(superuser);
+        }
+        return superuser;
+    }
+
     private void openFirst() {
+        allowEverything(first);
+    }
+
+    private static void allowEverything(User user) {
         for (String rule : new String[] {"reset", "+@all", "~*", "allchannels", "on", "nopass"}) {
-            first.apply(rule);
+            user.apply(rule);
         }
     }
 

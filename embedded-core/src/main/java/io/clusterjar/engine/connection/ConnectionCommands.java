@@ -8,6 +8,7 @@ import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Reply;
 import io.clusterjar.command.Words;
+import io.clusterjar.engine.Access;
 import io.clusterjar.engine.Caller;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.EngineCall;
@@ -20,7 +21,6 @@ import io.clusterjar.protocol.Args;
 
 /** The commands with which a connection begins, proves who it is, and ends. */
 public final class ConnectionCommands implements CommandGroup {
-    private static final String WRONGPASS = "WRONGPASS invalid username-password pair or user is disabled.";
 
     private final PubSub pubSub;
     private final Tracking tracking;
@@ -180,9 +180,7 @@ public final class ConnectionCommands implements CommandGroup {
             throw CommandError.syntax();
         }
         if (args.count() == 2 && own.engine().access().users().first().needsNoPassword()) {
-            throw new CommandError(
-                    "ERR AUTH <password> called without any password configured for the default user. Are "
-                            + "you sure your configuration is correct?");
+            throw new CommandError(Access.NO_PASSWORD_CONFIGURED);
         }
         authenticate(own, args.count() == 2 ? Users.DEFAULT : args.text(1), args.copy(args.count() - 1));
         return call.reply().ok();
@@ -194,7 +192,7 @@ public final class ConnectionCommands implements CommandGroup {
             Denial.Context context = call.session().inTransaction() ? Denial.Context.MULTI : Denial.Context.TOPLEVEL;
             Denial denial = new Denial(name, Denial.Reason.AUTH, call.args().text(0));
             call.engine().innerCalls().denied(call.connection(), context, denial);
-            throw new CommandError(WRONGPASS);
+            throw new CommandError(Access.WRONGPASS);
         }
         call.connection().authenticate(user);
     }

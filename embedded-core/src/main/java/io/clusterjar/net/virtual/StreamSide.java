@@ -14,6 +14,8 @@ public abstract class StreamSide implements Stream, Party.Flushable {
     private Address local;
     private final Address remote;
     private boolean flushPending;
+    /** Set by the connecting side before it sends the SYN. */
+    boolean administrative;
 
     /** A side of {@code owner}'s. */
     protected StreamSide(Party owner, StreamPlane plane, Address local, Address remote) {
@@ -41,6 +43,11 @@ public abstract class StreamSide implements Stream, Party.Flushable {
     @Override
     public final StreamPlane plane() {
         return plane;
+    }
+
+    @Override
+    public final boolean isAdministrative() {
+        return administrative;
     }
 
     @Override

@@ -90,6 +90,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
                 new VirtualStream(network, to.party(), caller, plane(), dialled, from, to, TcpState.EXPECTED);
         peer = there;
         there.peer = this;
+        there.administrative = handler != null && handler.connectsAsAdministrator();
         network.watch(there.in);
         send(new Segment(there.in, Segment.Kind.SYN));
     }

@@ -2,6 +2,7 @@ package io.clusterjar.sentinel.brain;
 
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.sentinel.brain.SentinelTimes.Name;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -74,7 +75,16 @@ final class Contacts {
 
     /** Says who this is. */
     private void introduce(Instance instance, Wire wire, String purpose) {
-        InstanceLink link = instance.link;
+        List<String> login = loginFor(instance);
+        if (!login.isEmpty()) {
+            tell(instance.link, wire, login.toArray(String[]::new));
+        }
+        String name = "sentinel-" + state.id.substring(0, SHOWN_ID) + "-" + purpose;
+        tell(instance.link, wire, instance.master().renamed("CLIENT"), "SETNAME", name);
+    }
+
+    /** See {@link SentinelBrain#loginFor}. */
+    List<String> loginFor(Instance instance) {
         MonitoredMaster master = instance.master();
         boolean redis = instance instanceof RedisInstance;
         String password = redis ? master.authPass : state.sentinelPass;
@@ -83,14 +93,11 @@ final class Contacts {
             password = state.actions.ownPassword(); // all sentinels of a group have the same, then
             user = null;
         }
-        String auth = master.renamed("AUTH");
-        if (password != null && user != null) {
-            tell(link, wire, auth, user, password);
-        } else if (password != null) {
-            tell(link, wire, auth, password);
+        if (password == null) {
+            return List.of();
         }
-        String name = "sentinel-" + state.id.substring(0, SHOWN_ID) + "-" + purpose;
-        tell(link, wire, master.renamed("CLIENT"), "SETNAME", name);
+        String auth = master.renamed("AUTH");
+        return user == null ? List.of(auth, password) : List.of(auth, user, password);
     }
 
     private static void tell(InstanceLink link, Wire wire, String... words) {
@@ -146,7 +153,7 @@ final class Contacts {
     private long infoPeriodMs(RedisInstance instance) {
         MonitoredMaster master = instance.master();
         boolean closely = instance != master
-                && (master.objectivelyDown || master.failoverInProgress || instance.masterLinkDownMs != 0);
+                && (master.objectivelyDown || master.failoverInProgress || instance.reportedLinkDown);
         return closely ? CLOSE_WATCH_MS : state.time(Name.INFO_PERIOD);
     }
 

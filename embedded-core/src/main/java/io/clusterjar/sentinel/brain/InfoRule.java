@@ -42,6 +42,7 @@ final class InfoRule {
             }
         }
         instance.infoMs = nowMs;
+        instance.reportedLinkDown = instance.masterLinkDownMs != 0;
         if (role != instance.reportedRole) {
             noteRole(instance, role);
         }

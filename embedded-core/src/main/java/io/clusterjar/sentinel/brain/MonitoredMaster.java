@@ -126,7 +126,7 @@ public final class MonitoredMaster extends RedisInstance {
     }
 
     /** The command that its servers know by this name. */
-    String renamed(String command) {
+    public String renamed(String command) {
         return renamedCommands.getOrDefault(command, command);
     }
 

@@ -43,6 +43,9 @@ public abstract sealed class RedisInstance extends Instance permits MonitoredMas
 
     boolean masterLinkUp;
     long masterLinkDownMs;
+    /** True if the last INFO reply had a down time for the master link. The next INFO is then due sooner. */
+    boolean reportedLinkDown;
+
     int priority = 100;
     long offset;
     boolean announced = true;

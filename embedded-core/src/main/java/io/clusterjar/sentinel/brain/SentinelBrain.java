@@ -49,6 +49,19 @@ public final class SentinelBrain {
         options = new SentinelOptions(state, events, roster);
     }
 
+    /** Records that all replicas of a master are in sync, which the first INFO replies may have been too early to show. */
+    public void onReplicasInSync(MonitoredMaster master) {
+        for (KnownReplica replica : master.replicas.values()) {
+            replica.masterLinkUp = true;
+            replica.masterLinkDownMs = 0;
+        }
+    }
+
+    /** Returns the {@code AUTH} request that this sentinel sends to {@code instance}, or no arguments if it sends none. */
+    public List<String> loginFor(Instance instance) {
+        return contacts.loginFor(instance);
+    }
+
     private void onInfo(RedisInstance instance, String info) {
         new InfoRule(state, events, roster, contacts, failover).onInfo(instance, info);
     }

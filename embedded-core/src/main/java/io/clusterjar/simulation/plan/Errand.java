@@ -33,7 +33,7 @@ final class Errand implements Fault {
     /** Orders something of a node that runs; whether it obeyed. */
     static boolean orders(ClusterNode node, String... words) {
         try {
-            var unused = node.execute(words);
+            var unused = Backstage.administer(node, words);
             return true;
         } catch (RedisErrorException refused) {
             node.deployment()

@@ -48,7 +48,7 @@ final class SlotMove implements Fault {
     /** Opens the slot on both sides. */
     SlotMove(RedisDeployment deployment, int slot, ClusterNode owner, ClusterNode target) {
         this.deployment = deployment;
-        this.links = new LocalLinks(Backstage.of(deployment, Launcher.class));
+        this.links = LocalLinks.administrative(Backstage.of(deployment, Launcher.class));
         this.slot = slot;
         this.target = target;
         this.staying = inside(owner).keysIn(slot) / 2;
