@@ -139,7 +139,7 @@ class EvictionTest {
             for (int i = 0; i < 8_000; i++) {
                 node.execute("SET", "key:" + i, "x".repeat(200), "EX", i % 2 == 0 ? "100" : "10000");
             }
-            for (int i = 0; i < 9_000; i++) {
+            for (int i = 0; i < 3_500; i++) {
                 node.execute("SET", "new:" + i, "x".repeat(200));
             }
             assertThat(count(node, i -> i % 2 == 1, 8_000)).isGreaterThan(3_500);

@@ -79,9 +79,4 @@ public final class ScanOptions {
     public boolean matches(byte[] element) {
         return pattern == null || Glob.matches(pattern, element);
     }
-
-    /** How many steps a call may make at most: most of them may meet empty places. */
-    public long maxSteps() {
-        return count > Long.MAX_VALUE / 10 ? Long.MAX_VALUE : count * 10;
-    }
 }

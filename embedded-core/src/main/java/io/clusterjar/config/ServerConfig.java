@@ -157,6 +157,12 @@ public final class ServerConfig {
         return text != null ? text : ConfigText.print(key, numbers[key.ordinal()]);
     }
 
+    /** Returns true if Redis would share small integers between keys. It cannot while it tracks each key's use. */
+    public boolean sharesIntegers() {
+        String policy = text(ConfigKey.MAXMEMORY_POLICY);
+        return number(ConfigKey.MAXMEMORY) == 0 || !(policy.endsWith("-lru") || policy.endsWith("-lfu"));
+    }
+
     /** Whether {@code maxmemory-policy} goes by how often keys are used, and not by when they were used last. */
     public boolean usesFrequency() {
         return text(ConfigKey.MAXMEMORY_POLICY).endsWith("-lfu");

@@ -53,8 +53,8 @@ public final class ClientEviction {
         }
     }
 
-    private static long weigh(Connection client) {
-        client.weighedBytes = isCounted(client) ? UsedMemory.bytes(client) : 0;
+    private long weigh(Connection client) {
+        client.weighedBytes = isCounted(client) ? ClientMemory.total(client, engine.nowMs()) : 0;
         return client.weighedBytes;
     }
 
@@ -85,7 +85,7 @@ public final class ClientEviction {
         int[] clients = new int[BUCKETS];
         for (Connection client : engine.connections()) {
             if (isCounted(client)) {
-                long own = UsedMemory.bytes(client);
+                long own = ClientMemory.total(client, engine.nowMs());
                 int bits = Long.SIZE - Long.numberOfLeadingZeros(own) - FIRST_BUCKET_BITS;
                 int bucket = Math.max(0, Math.min(BUCKETS - 1, bits));
                 bytes[bucket] += own;

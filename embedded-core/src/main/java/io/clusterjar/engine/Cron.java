@@ -35,6 +35,7 @@ final class Cron {
     }
 
     void start() {
+        engine.usedMemory().start();
         clientsCheckedMs = engine.monotonicMs();
         sampledMs = clientsCheckedMs;
         engine.stats.sample(sampledMs);
@@ -81,7 +82,7 @@ final class Cron {
             expire();
         }
         rehash();
-        engine.usedMemory().lookAtClients();
+        engine.usedMemory().measureClients();
         engine.eviction().makeRoom();
         if (nowMs - sampledMs >= SAMPLE_MS) {
             sampledMs = nowMs;

@@ -46,11 +46,16 @@ final class MemoryCheck implements Check {
 
     @Override
     public int concerns() {
-        return scarce || eviction.isOn() ? CommandFlag.DENYOOM | Request.SPECIAL_CALLER : NONE;
+        if (eviction.isOn()) {
+            return ALL; // Redis evicts before every command, including reads
+        }
+        return scarce ? CommandFlag.DENYOOM | Request.SPECIAL_CALLER : NONE;
     }
 
     @Override
     public @Nullable Refusal judge(Request request) {
+        // No key is evicted while a script or transaction runs.
+        boolean full = request.caller().isWithin() ? eviction.isFull() : !eviction.makeRoom();
         boolean grows = request.hasAny(CommandFlag.DENYOOM)
                 || (request.session().inTransaction() && Dispatcher.isQueued(request.command().trait));
         if (!grows) {
@@ -59,8 +64,6 @@ final class MemoryCheck implements Check {
         if (scarce && request.caller().kind() != Caller.Kind.GUEST) { // he is the application, for which memory is kept
             return OOM;
         }
-        // no key goes in the midst of a script
-        boolean full = request.caller().isWithin() ? eviction.isFull() : !eviction.makeRoom();
         return full ? OOM : null;
     }
 }

@@ -53,6 +53,16 @@ public interface Replicator {
     /** Bytes of the replication stream so far. */
     long offset();
 
+    /** Returns the number of bytes in the replication backlog. */
+    default long backlogBytes() {
+        return 0;
+    }
+
+    /** Returns the unsent bytes of the replication stream for the replica that lags most. */
+    default long largestPendingBytes() {
+        return 0;
+    }
+
     /** Keys may have changed without the stream telling: whoever follows this node must take all of them anew. */
     default void loseTrack() {}
 }

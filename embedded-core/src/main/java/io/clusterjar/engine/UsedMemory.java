@@ -1,57 +1,120 @@
 package io.clusterjar.engine;
 
+import io.clusterjar.config.ConfigKey;
 import io.clusterjar.store.Database;
+import io.clusterjar.store.Libraries;
+import io.clusterjar.store.RedisSizes;
 
 /**
- * What a node uses: an empty server, its clients' buffers, and what its data take in this JVM, as each database tells
- * at once. Repeated runs are alike.
+ * Estimates the {@code used_memory} that Redis 7.2 would report, which drives eviction and OOM errors. The estimate is
+ * deterministic and independent of the JVM's heap, which {@link io.clusterjar.base.Memory} protects. Its cost does not
+ * depend on the number or size of keys. Used by the node's thread only.
  */
 public final class UsedMemory {
-    /** What an empty server of that version uses; so that a limit means here what it means there. */
-    public static final long EMPTY_SERVER_BYTES = 900_000;
+    private static final long STANDALONE_STARTUP_BYTES = 900_000;
+    /** Includes the per-slot arrays of cluster mode. */
+    private static final long CLUSTER_STARTUP_BYTES = 1_600_000;
 
     private final Engine engine;
+    private final SharedIntegers integers = new SharedIntegers();
     private long clientBytes;
+    private long functionBytes;
+    private long functionsGeneration = -1;
 
     UsedMemory(Engine engine) {
         this.engine = engine;
     }
 
-    /** What keys and values take, in bytes. */
-    public long dataBytes() {
+    /** Starts to follow the configuration. */
+    void start() {
+        engine.config().onChange(ConfigKey.MAXMEMORY, this::updateSharing);
+        engine.config().onChange(ConfigKey.MAXMEMORY_POLICY, this::updateSharing);
+        updateSharing();
+    }
+
+    private void updateSharing() {
+        if (integers.isSharing() != engine.config().sharesIntegers()) {
+            integers.setSharing(!integers.isSharing(), smallIntegers());
+        }
+    }
+
+    private long smallIntegers() {
+        long count = 0;
+        for (int i = 0; i < engine.databases().count(); i++) {
+            count += engine.database(i).smallIntegers();
+        }
+        return count;
+    }
+
+    /** Returns the memory of an empty server. */
+    public long startupBytes() {
+        return engine.clusterEnabled() ? CLUSTER_STARTUP_BYTES : STANDALONE_STARTUP_BYTES;
+    }
+
+    /** Returns the memory of the hash tables of all databases. */
+    public long tableBytes() {
         long bytes = 0;
-        for (Database database : engine.databases().all()) {
-            bytes += database.memoryBytes();
+        for (int i = 0; i < engine.databases().count(); i++) {
+            bytes += tableBytes(engine.database(i));
         }
         return bytes;
     }
 
-    /** What the buffers of all clients of one kind take, in bytes. */
-    public long clientBytes(Caller.Kind kind) {
+    private static long tableBytes(Database db) {
+        return db.redisKeyTableBytes() + db.redisExpiryTableBytes() + db.redisSlotLinkBytes();
+    }
+
+    /** Returns the memory of all keys, values and their hash tables. */
+    public long keyspaceBytes() {
         long bytes = 0;
-        for (Connection client : engine.connections()) {
-            if (client.kind() == kind) {
-                bytes += bytes(client);
+        long smallIntegers = 0;
+        for (int i = 0; i < engine.databases().count(); i++) {
+            Database db = engine.database(i);
+            if (db.size() > 0) {
+                bytes += db.redisDataBytes() + tableBytes(db);
+                smallIntegers += db.smallIntegers();
             }
         }
-        return bytes;
+        return bytes + integers.unshared(smallIntegers) * RedisSizes.OBJECT;
     }
 
-    /** What the buffers of a client take, and what it has queued, in bytes. */
-    static long bytes(Connection client) {
-        return client.queryBufferCapacity()
-                + client.out().buffer().length
-                + client.outputBytes()
-                + client.session.transaction.queuedBytes();
+    /** Returns the memory of all function libraries. */
+    public long functionBytes() {
+        Libraries libraries = engine.libraries();
+        if (functionsGeneration != libraries.generation()) {
+            functionsGeneration = libraries.generation();
+            functionBytes = libraries.sizeBytes();
+        }
+        return functionBytes;
     }
 
-    /** Looks again what clients take, as is done at regular intervals. */
-    void lookAtClients() {
-        clientBytes = clientBytes(Caller.Kind.CLIENT);
+    /** Returns the memory of the replication backlog. */
+    public long backlogBytes() {
+        return engine.replicator().backlogBytes();
     }
 
-    /** What {@code maxmemory} is compared with, in bytes: all but what is owed to replicas. */
-    long countedBytes() {
-        return EMPTY_SERVER_BYTES + clientBytes + dataBytes();
+    /**
+     * Returns the pending output of replicas beyond the backlog, with which they share one buffer in Redis. It does not
+     * count against {@code maxmemory}.
+     */
+    public long replicaOutputBytes() {
+        return Math.max(0, engine.replicator().largestPendingBytes() - backlogBytes());
+    }
+
+    /** Measures and returns the memory of normal clients. {@code maxmemory} uses this value until the next call. */
+    public long measureClients() {
+        clientBytes = 0;
+        for (Connection client : engine.connections()) {
+            if (client.kind() == Caller.Kind.CLIENT) {
+                clientBytes += ClientMemory.used(client, engine.nowMs());
+            }
+        }
+        return clientBytes;
+    }
+
+    /** Returns the memory that is compared with {@code maxmemory}: everything except {@link #replicaOutputBytes()}. */
+    public long countedBytes() {
+        long scripts = engine.stats.scriptBytes + functionBytes();
+        return startupBytes() + clientBytes + backlogBytes() + scripts + keyspaceBytes();
     }
 }

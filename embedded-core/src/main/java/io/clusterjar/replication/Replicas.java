@@ -120,6 +120,10 @@ final class Replicas {
         return count;
     }
 
+    long largestPendingBytes() {
+        return links.stream().mapToLong(ReplicaLink::pendingBytes).max().orElse(0);
+    }
+
     void feed(byte[] bytes, int offset, int length) {
         for (int i = 0; i < links.size(); ) {
             ReplicaLink link = links.get(i);

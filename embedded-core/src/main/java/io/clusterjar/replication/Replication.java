@@ -215,6 +215,17 @@ public final class Replication implements Replicator, Feed {
     }
 
     @Override
+    public long backlogBytes() {
+        Backlog backlog = history.backlog();
+        return backlog == null ? 0 : backlog.historyBytes();
+    }
+
+    @Override
+    public long largestPendingBytes() {
+        return replicas.largestPendingBytes();
+    }
+
+    @Override
     public int goodReplicas() {
         boolean asked = config.number(ConfigKey.MIN_REPLICAS_MAX_LAG) > 0;
         return asked ? replicas.good() : Integer.MAX_VALUE; // without a lag the rule is off

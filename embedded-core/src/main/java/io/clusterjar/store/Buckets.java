@@ -3,7 +3,6 @@ package io.clusterjar.store;
 import io.clusterjar.base.Memory;
 import io.clusterjar.time.RandomSource;
 import java.util.Arrays;
-import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -308,7 +307,7 @@ abstract class Buckets {
         return word - EACH & ~word & HIGHEST;
     }
 
-    private int bucketOf(int hash) {
+    final int bucketOf(int hash) {
         int bucket = hash & round - 1;
         return bucket < split ? hash & 2 * round - 1 : bucket;
     }
@@ -401,18 +400,11 @@ abstract class Buckets {
     }
 
     /**
-     * One step of a scan: visits the entries of one bucket, and of the one that was split from it, and returns the
-     * cursor of the next step, 0 when the scan is over. Begin with 0. An entry may be visited more than once. The visit
-     * may remove the entry that it is given, and change nothing else.
+     * Visits the entries of one bucket and of the bucket that was split from it. The first cursor is 0. An entry may be
+     * visited more than once. The visitor may remove the entry that it is given, but must change nothing else.
+     *
+     * @return the next cursor, 0 at the end, or {@link #AGAIN} to repeat a step that the visitor stopped
      */
-    final long scan(long cursor, IntConsumer visitor) {
-        return scanWhile(cursor, position -> {
-            visitor.accept(position);
-            return true;
-        });
-    }
-
-    /** As {@link #scan}, but it gives {@link #AGAIN} when the visit says false: then this step is to be made once more. */
     final long scanWhile(long cursor, IntPredicate visitor) {
         if (size == 0) {
             return 0;

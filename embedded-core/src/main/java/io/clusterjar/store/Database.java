@@ -256,12 +256,13 @@ public final class Database {
     }
 
     /**
-     * One step of a scan: the cursor of the next, 0 when it is over; begin with 0. Every key that is there from the
-     * first step to the last is seen at least once. The visit may remove the key that it is given, and change nothing
-     * else.
+     * Visits one page of about {@code count} keys. The visitor must not modify the database.
+     *
+     * @return the cursor of the next page, or 0 after the last page
+     * @see TableScan
      */
-    public long scan(long cursor, Consumer<? super KeyEntry> visitor) {
-        return keys.scan(cursor, position -> visitor.accept(entry(position)));
+    public long scan(long cursor, long count, Consumer<? super KeyEntry> visitor) {
+        return TableScan.page(keys, cursor, count, position -> visitor.accept(entry(position)));
     }
 
     /** Every key until the visit says false; whether it never did. The database must not be changed meanwhile. */
@@ -295,6 +296,34 @@ public final class Database {
     /** What keys and values take in this JVM, in bytes: right to some percent, and told at once. */
     public long memoryBytes() {
         return keys.memoryBytes();
+    }
+
+    /**
+     * Returns the memory that Redis would use for key names and values, in constant time. Tables, {@linkplain
+     * #smallIntegers() small integers} and values in off-heap storage are not included.
+     */
+    public long redisDataBytes() {
+        return keys.redisDataBytes();
+    }
+
+    /** Returns how many values are integers that Redis may share between keys. */
+    public int smallIntegers() {
+        return keys.footprint().smallIntegers();
+    }
+
+    /** Returns the memory that Redis would use for the main hash table. */
+    public long redisKeyTableBytes() {
+        return keys.footprint().keyTableBytes(size());
+    }
+
+    /** Returns the memory that Redis would use for the hash table of TTLs. */
+    public long redisExpiryTableBytes() {
+        return keys.footprint().expiryTableBytes(expiresCount());
+    }
+
+    /** Returns the memory that Redis would use to link the keys of each slot. */
+    public long redisSlotLinkBytes() {
+        return bySlot ? (long) size() * RedisSizes.SLOT_LINKS : 0;
     }
 
     /** Says that the value of a key was changed in place, so that {@link #memoryBytes()} is right again. */

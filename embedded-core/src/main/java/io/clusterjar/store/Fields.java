@@ -4,6 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The fields of a large hash, each with its value behind it, as {@link Texts} are. */
 final class Fields extends PackedTable {
+    /** The memory that Redis would use for the value strings. */
+    private long redisValueBytes;
+
     Fields() {
         super(0, 0, 0);
     }
@@ -32,7 +35,9 @@ final class Fields extends PackedTable {
             add(fields, offset, length, values, valueOffset, valueLength);
             return true;
         }
+        long before = redisValueBytes(position);
         position = resize(position, Texts.room(valueLength), false);
+        redisValueBytes += RedisSizes.text(valueLength) - before;
         Texts.write(page(position), valueOffset(position), values, valueOffset, valueLength);
         tidyNowAndThen();
         return false;
@@ -41,6 +46,29 @@ final class Fields extends PackedTable {
     /** Adds a field that is not there yet. */
     void add(byte[] fields, int offset, int length, byte[] values, int valueOffset, int valueLength) {
         int position = add(fields, offset, length, Texts.room(valueLength));
+        redisValueBytes += RedisSizes.text(valueLength);
         Texts.write(page(position), valueOffset(position), values, valueOffset, valueLength);
+    }
+
+    /** Removes a field. Returns true if it existed. */
+    boolean removeField(byte[] buffer, int offset, int length) {
+        int position = find(buffer, offset, length);
+        if (position == NONE) {
+            return false;
+        }
+        long bytes = redisValueBytes(position);
+        remove(position);
+        redisValueBytes -= bytes;
+        tidyNowAndThen();
+        return true;
+    }
+
+    /** Returns the memory that Redis would use for a hash with these fields. */
+    long redisBytes() {
+        return redisTableBytes() + (long) size() * RedisSizes.TABLE_ENTRY + redisKeyBytes() + redisValueBytes;
+    }
+
+    private long redisValueBytes(int position) {
+        return RedisSizes.text(Texts.length(page(position), valueOffset(position)));
     }
 }

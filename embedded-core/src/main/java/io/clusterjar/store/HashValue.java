@@ -118,7 +118,7 @@ public final class HashValue extends Value {
         edit();
         Listpack list = pack;
         if (list == null) {
-            return tableOrFail().delete(buffer, offset, length);
+            return tableOrFail().removeField(buffer, offset, length);
         }
         int field = fieldAt(list, buffer, offset, length);
         if (field == Listpack.NONE) {
@@ -179,13 +179,15 @@ public final class HashValue extends Value {
     }
 
     /**
-     * One step of a scan: the cursor of the next, 0 when it is over; begin with 0. A listpack is seen in one step.
-     * Every field that is there from the first step to the last is seen at least once.
+     * Visits one page of about {@code count} fields. A listpack is always one page.
+     *
+     * @return the cursor of the next page, or 0 after the last page
+     * @see TableScan
      */
-    public long scan(long cursor, BiConsumer<Slice, Slice> visitor) {
+    public long scan(long cursor, long count, BiConsumer<Slice, Slice> visitor) {
         Fields fields = table;
         if (fields != null) {
-            return fields.scan(cursor, at -> visitor.accept(fields.name(at), fields.value(at)));
+            return TableScan.page(fields, cursor, count, at -> visitor.accept(fields.name(at), fields.value(at)));
         }
         showWhile((field, value) -> {
             visitor.accept(field, value);
@@ -219,6 +221,13 @@ public final class HashValue extends Value {
             return true;
         });
         return fields;
+    }
+
+    @Override
+    long redisBytes() {
+        return pack != null
+                ? RedisSizes.packed(pack.lengthBytes())
+                : tableOrFail().redisBytes();
     }
 
     @Override

@@ -53,6 +53,10 @@ class Keys extends ExpiringKeys {
     /** Those that hold such values: this one among them while it does. */
     private final List<Keys> unsettled;
 
+    /** Out of date while {@link #footprintUnknown}. */
+    private KeyspaceFootprint footprint = new KeyspaceFootprint();
+    /** True after an image was read. The totals are rebuilt on first use, so that opening stays fast. */
+    private boolean footprintUnknown;
     /** Whether the database has others now. */
     private boolean left;
 
@@ -136,6 +140,7 @@ class Keys extends ExpiringKeys {
         }
         added(position, buffer, offset, length);
         mark(position);
+        footprint.replace(0, inlineRedisBytes(position));
         return position;
     }
 
@@ -155,6 +160,7 @@ class Keys extends ExpiringKeys {
     /** Gives a key another value. */
     void store(KeyEntry entry, Value value) {
         expose(entry.position);
+        long before = inlineRedisBytes(entry.position);
         if (value instanceof StringValue text && text.isInteger()) {
             storeInteger(entry, text.integer());
         } else if (value instanceof StringValue text && isShort(text)) {
@@ -182,12 +188,15 @@ class Keys extends ExpiringKeys {
             } // else it stays where it is, for the same command may have found it twice; settle() gives back the room
             write(entry.position, number);
         }
+        footprint.replace(before, inlineRedisBytes(entry.position));
     }
 
     /** Gives a key an integer for its value. */
     void store(KeyEntry entry, long integer) {
         expose(entry.position);
+        long before = inlineRedisBytes(entry.position);
         storeInteger(entry, integer);
+        footprint.replace(before, integerRedisBytes(integer));
     }
 
     private void storeInteger(KeyEntry entry, long integer) {
@@ -248,6 +257,7 @@ class Keys extends ExpiringKeys {
         objects.remove(number);
         write(position, packed.buffer(), packed.offset(), packed.length());
         kind(position, packedKind(value));
+        footprint.replace(0, inlineRedisBytes(position));
         settled(position);
     }
 
@@ -320,7 +330,9 @@ class Keys extends ExpiringKeys {
     /** Says that a value is elsewhere now, and where. */
     final void sendAway(int position, ValueType type, long ticket) {
         int number = isObject(position) ? number(position) : NOT_OBJECT;
+        long before = inlineRedisBytes(position);
         int to = resize(position, Long.BYTES, expires(position));
+        footprint.replace(before, 0);
         if (number != NOT_OBJECT) {
             objects.remove(number);
         }
@@ -404,6 +416,38 @@ class Keys extends ExpiringKeys {
         return usedBytes() + objects.memoryBytes();
     }
 
+    /** Returns the memory that Redis would use for key names and values, without small integers. */
+    final long redisDataBytes() {
+        return footprint().valueBytes() + redisKeyBytes() + objects.redisBytes();
+    }
+
+    final KeyspaceFootprint footprint() {
+        if (footprintUnknown) {
+            recountRedisKeyBytes();
+            footprint = new KeyspaceFootprint();
+            forEachWhile(position -> {
+                footprint.replace(0, inlineRedisBytes(position));
+                return true;
+            });
+            footprintUnknown = false;
+        }
+        return footprint;
+    }
+
+    /** Returns the Redis size of a value that is stored in its entry, and 0 for objects and off-heap values. */
+    private long inlineRedisBytes(int position) {
+        return switch (flags(position) & KINDS) {
+            case OBJECT, AWAY -> 0;
+            case INTEGER -> integerRedisBytes(Bytes.longLe(page(position), valueOffset(position)));
+            case TEXT -> RedisSizes.string(Texts.length(page(position), valueOffset(position)));
+            default -> RedisSizes.packed(Texts.length(page(position), valueOffset(position)));
+        };
+    }
+
+    private static long integerRedisBytes(long integer) {
+        return StringValue.isSmall(integer) ? KeyspaceFootprint.SMALL_INTEGER : RedisSizes.OBJECT;
+    }
+
     /** A value is about to be changed in place. */
     final void willChange(int position) {
         if (isObject(position)) {
@@ -431,8 +475,12 @@ class Keys extends ExpiringKeys {
             changed(number);
             objects.remove(number);
         }
+        long before = inlineRedisBytes(position);
+        footprint.resize(size(), expiringCount());
         leaving(position);
         remove(position);
+        footprint.replace(before, 0);
+        footprint.resize(size(), expiringCount());
     }
 
     @Override
@@ -445,6 +493,7 @@ class Keys extends ExpiringKeys {
 
     @Override
     void changing(int position) {
+        footprint.resize(size(), expiringCount());
         expose(position);
     }
 
@@ -519,6 +568,7 @@ class Keys extends ExpiringKeys {
     @Override
     void read(ImageIn in) {
         super.read(in);
+        footprintUnknown = true;
         unfinished = MAX_UNFINISHED; // entries may have any mark
     }
 

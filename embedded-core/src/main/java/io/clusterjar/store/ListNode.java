@@ -14,6 +14,8 @@ final class ListNode {
     }
 
     private Pack pack;
+    /** The share of this node in the Redis size of its list. */
+    int redisBytes;
 
     @Nullable
     ListNode previous;

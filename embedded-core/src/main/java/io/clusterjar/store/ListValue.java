@@ -31,6 +31,9 @@ public final class ListValue extends Value {
     private int nodeCount = 1;
     private long heldBytes; // what the elements take in all nodes
     private long size;
+    /** The memory that Redis would use for the listpacks of all nodes. */
+    private long redisPackBytes;
+
     private boolean chained;
 
     /** An empty list; {@code nodeLimit} is {@code list-max-listpack-size}. */
@@ -39,6 +42,7 @@ public final class ListValue extends Value {
         head = new ListNode(new Listpack());
         tail = head;
         heldBytes = head.heldBytes();
+        recount(head);
     }
 
     /**
@@ -73,6 +77,8 @@ public final class ListValue extends Value {
             head = node;
             tail = node;
             heldBytes = node.heldBytes();
+            redisPackBytes = 0;
+            recount(node);
         } else {
             insertNode(tail, node, true);
         }
@@ -108,6 +114,12 @@ public final class ListValue extends Value {
     /** How many {@link #nodes()} there are. */
     public int nodeCount() {
         return nodeCount;
+    }
+
+    @Override
+    long redisBytes() {
+        long chain = chained ? RedisSizes.QUICKLIST + (long) nodeCount * RedisSizes.QUICKLIST_NODE : 0;
+        return RedisSizes.OBJECT + chain + redisPackBytes;
     }
 
     @Override
@@ -161,6 +173,7 @@ public final class ListValue extends Value {
         int before = pack.lengthBytes();
         pushInto(pack, atHead, source, offset, length);
         heldBytes += pack.lengthBytes() - before;
+        recount(end);
         size++;
     }
 
@@ -206,6 +219,7 @@ public final class ListValue extends Value {
         int before = pack.lengthBytes();
         pack.replace(cursor.position, source, offset, length);
         heldBytes += pack.lengthBytes() - before;
+        recount(cursor.node());
         return true;
     }
 
@@ -382,6 +396,13 @@ public final class ListValue extends Value {
         return node == head || node == tail ? open(node) : node.look();
     }
 
+    /** Updates {@link #redisPackBytes} after a node was added or its length changed. */
+    private void recount(ListNode node) {
+        int bytes = (int) Math.min(Integer.MAX_VALUE, RedisSizes.allocated(node.lengthBytes()));
+        redisPackBytes += bytes - node.redisBytes;
+        node.redisBytes = bytes;
+    }
+
     private void fold(ListNode node) {
         int before = node.heldBytes();
         node.fold();
@@ -400,6 +421,7 @@ public final class ListValue extends Value {
         if (!chained || allows(node, length)) {
             insertInto(pack, position, after, source, offset, length);
             heldBytes += pack.lengthBytes() - before;
+            recount(node);
             return;
         }
         boolean atEdge = position == (after ? pack.last() : pack.first());
@@ -409,6 +431,7 @@ public final class ListValue extends Value {
             before = other.lengthBytes();
             pushInto(other, after, source, offset, length);
             heldBytes += other.lengthBytes() - before;
+            recount(beside);
         } else if (atEdge) {
             Listpack fresh = new Listpack();
             fresh.append(source, offset, length);
@@ -416,6 +439,7 @@ public final class ListValue extends Value {
         } else {
             ListNode part = node.split(position, after);
             heldBytes += node.heldBytes() - before;
+            recount(node);
             pushInto(part.open(), after, source, offset, length);
             insertNode(node, part, after);
             mergeAround(node);
@@ -466,6 +490,7 @@ public final class ListValue extends Value {
         int before = first.heldBytes();
         first.take(second);
         heldBytes += first.heldBytes() - before;
+        recount(first);
         unlink(second);
         return true;
     }
@@ -476,6 +501,7 @@ public final class ListValue extends Value {
         int bytesBefore = pack.lengthBytes();
         int next = pack.delete(position, count);
         heldBytes += pack.lengthBytes() - bytesBefore;
+        recount(node);
         size -= before - pack.count();
         if (pack.isEmpty() && nodeCount > 1) {
             unlink(node);
@@ -499,6 +525,7 @@ public final class ListValue extends Value {
             right.previous = node;
         }
         nodeCount++;
+        recount(node);
         heldBytes += node.heldBytes();
         if (nodeCount > 2 * OPEN_NODES && (left == null || right == null)) {
             foldBehind(node);
@@ -531,5 +558,6 @@ public final class ListValue extends Value {
         }
         nodeCount--;
         heldBytes -= node.heldBytes();
+        redisPackBytes -= node.redisBytes;
     }
 }

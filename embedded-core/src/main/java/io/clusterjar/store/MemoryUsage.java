@@ -1,5 +1,22 @@
 package io.clusterjar.store;
 
+import static io.clusterjar.store.RedisSizes.OBJECT;
+import static io.clusterjar.store.RedisSizes.POINTER;
+import static io.clusterjar.store.RedisSizes.QUICKLIST;
+import static io.clusterjar.store.RedisSizes.QUICKLIST_NODE;
+import static io.clusterjar.store.RedisSizes.SKIP_LIST_HEADER;
+import static io.clusterjar.store.RedisSizes.SLOT_LINKS;
+import static io.clusterjar.store.RedisSizes.SORTED_SET;
+import static io.clusterjar.store.RedisSizes.STREAM;
+import static io.clusterjar.store.RedisSizes.STREAM_CONSUMER;
+import static io.clusterjar.store.RedisSizes.STREAM_DELIVERY;
+import static io.clusterjar.store.RedisSizes.STREAM_GROUP;
+import static io.clusterjar.store.RedisSizes.STREAM_NODE_SPACE;
+import static io.clusterjar.store.RedisSizes.TABLE;
+import static io.clusterjar.store.RedisSizes.TABLE_ENTRY;
+import static io.clusterjar.store.RedisSizes.allocated;
+import static io.clusterjar.store.RedisSizes.text;
+
 import java.util.Iterator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -10,25 +27,11 @@ import org.jspecify.annotations.Nullable;
  * Sizes of structures are in bytes.
  */
 public final class MemoryUsage {
-    private static final int OBJECT = 16;
-    private static final int POINTER = 8;
-    private static final int TABLE_ENTRY = 24;
-    private static final int TABLE = 56;
-    private static final int QUICKLIST = 40;
-    private static final int QUICKLIST_NODE = 40;
-    private static final int SORTED_SET = 16 + 32;
     /** On average: three in four have one level, the others more. */
     private static final int SKIP_LIST_NODE = 53;
 
-    private static final int SKIP_LIST_HEADER = 24 + 32 * 16;
-    private static final int STREAM = 80;
-    private static final int STREAM_GROUP = 40;
-    private static final int STREAM_CONSUMER = 32;
-    private static final int STREAM_DELIVERY = 24;
     private static final int STREAM_ID = 16;
     private static final int RADIX_NODE = 4 + 30 * POINTER;
-    /** What Redis allocates for the last node of a stream, which grows. */
-    private static final int STREAM_NODE_SPACE = 4096;
     /** Ids from which the shape of a radix tree is judged, when there are more. */
     private static final int MAX_IDS = 512;
 
@@ -47,7 +50,7 @@ public final class MemoryUsage {
      * @param bySlot whether keys are chained by slot, as in cluster mode
      */
     public static long of(KeyEntry entry, long samples, boolean bySlot) {
-        long key = text(entry.key().length) + TABLE_ENTRY + (bySlot ? 2 * POINTER : 0);
+        long key = text(entry.key().length) + TABLE_ENTRY + (bySlot ? SLOT_LINKS : 0);
         return key + new MemoryUsage(samples).value(entry.value());
     }
 
@@ -83,7 +86,7 @@ public final class MemoryUsage {
 
     private long value(Value value) {
         if (value instanceof StringValue string) {
-            return string(string);
+            return string.redisBytes();
         } else if (value instanceof ListValue list) {
             return list(list);
         } else if (value instanceof SetValue set) {
@@ -94,17 +97,6 @@ public final class MemoryUsage {
             return sortedSet(sortedSet);
         }
         return stream((StreamValue) value);
-    }
-
-    private static long string(StringValue string) {
-        if (string.isInteger()) {
-            return OBJECT;
-        }
-        if (string.encoding().equals("embstr")) {
-            return allocated(OBJECT + 3 + string.lengthBytes() + 1L);
-        }
-        int capacity = string.capacityBytes(); // a short one that grew has the header of longer ones
-        return OBJECT + allocated((capacity < 1 << 8 ? 3 : capacity < 1 << 16 ? 5 : 9) + capacity + 1L);
     }
 
     private long list(ListValue list) {
@@ -165,14 +157,12 @@ public final class MemoryUsage {
         return OBJECT + (pack == null ? 0 : allocated(pack.lengthBytes()));
     }
 
-    /** What Redis' table of so many entries takes beside them: a power of two of pointers. */
-    public static long table(int entries) {
-        return entries == 0 ? 0 : (long) POINTER * Math.max(4, Integer.highestOneBit(2 * entries - 1));
-    }
-
     /** A table of {@code size} entries, some of which were looked at: so many bytes for so many of them. */
     private static long table(long[] sampled, int size) {
-        return OBJECT + TABLE + table(size) + scaled(sampled[0] + sampled[1] * TABLE_ENTRY, sampled[1], size);
+        return OBJECT
+                + TABLE
+                + RedisSizes.table(size)
+                + scaled(sampled[0] + sampled[1] * TABLE_ENTRY, sampled[1], size);
     }
 
     // ---- streams
@@ -222,21 +212,7 @@ public final class MemoryUsage {
         return (long) STREAM_ID * size + RADIX_NODE * (count == size ? nodes : scaled(nodes, count, size));
     }
 
-    // ---- the allocator
-
     private static long scaled(long sampled, long count, long all) {
         return count == 0 ? 0 : (long) ((double) sampled / count * all);
-    }
-
-    /** A text of its own, with the smallest header for its length. */
-    private static long text(int length) {
-        int header = length < 1 << 5 ? 1 : length < 1 << 8 ? 3 : length < 1 << 16 ? 5 : 9;
-        return allocated(header + length + 1L);
-    }
-
-    /** What the jemalloc of Redis takes for so many bytes: four sizes between one power of two and the next. */
-    private static long allocated(long bytes) {
-        long step = Math.max(8, Long.highestOneBit(bytes - 1) >> 2);
-        return (bytes + step - 1) / step * step;
     }
 }

@@ -18,11 +18,14 @@ final class NumberedValues {
     private final IntList free = new IntList();
     /** What each value was found to take, in units of eight bytes. */
     private final IntList weights = new IntList();
+    /** The Redis size of each value when it was last weighed, in the same units. */
+    private final IntList redisWeights = new IntList();
 
     /** Where the entry of each value is. */
     private final IntList owners = new IntList();
 
     private long memoryBytes;
+    private long redisBytes;
 
     /** The value with this number, or null. */
     @Nullable
@@ -65,14 +68,28 @@ final class NumberedValues {
         return memoryBytes;
     }
 
-    /** Looks again how much a value takes, after a change. */
-    void weigh(int number) {
-        weigh(number, (int) Math.min(Integer.MAX_VALUE, get(number).memoryBytes() / UNIT_BYTES));
+    /** Returns the sum of the Redis sizes that the values had when they were last weighed. */
+    long redisBytes() {
+        return redisBytes;
     }
 
-    private void weigh(int number, int units) {
-        memoryBytes += (long) (units - weights.get(number)) * UNIT_BYTES;
-        weights.set(number, units);
+    /** Looks again how much a value takes, after a change. */
+    void weigh(int number) {
+        Value value = get(number);
+        weigh(number, value.memoryBytes(), value.redisBytes());
+    }
+
+    private void weigh(int number, long heapBytes, long bytesInRedis) {
+        memoryBytes += replace(weights, number, heapBytes);
+        redisBytes += replace(redisWeights, number, bytesInRedis);
+    }
+
+    /** Stores a new weight and returns the difference to the old one, in bytes. */
+    private static long replace(IntList list, int number, long bytes) {
+        int units = (int) Math.min(Integer.MAX_VALUE, bytes / UNIT_BYTES);
+        long difference = (long) (units - list.get(number)) * UNIT_BYTES;
+        list.set(number, units);
+        return difference;
     }
 
     /** Keeps a value; its number. */
@@ -91,6 +108,9 @@ final class NumberedValues {
         if (number == weights.size()) {
             weights.add(0);
         }
+        if (number == redisWeights.size()) {
+            redisWeights.add(0);
+        }
         if (number == owners.size()) {
             owners.add(Buckets.NONE);
         }
@@ -103,6 +123,6 @@ final class NumberedValues {
     void remove(int number) {
         free.add(number);
         segments[number >>> BITS][number & MASK] = null;
-        weigh(number, 0);
+        weigh(number, 0, 0);
     }
 }

@@ -30,12 +30,20 @@ class PackedTable extends Buckets {
     private static final int CHANGES_PER_TIDYING = 512;
     /** So many free blocks are looked at as soon as one entry is moved. */
     private static final int FREE_BLOCKS_PER_STEP = 8;
+    /** Redis shrinks a table that has more slots per entry. */
+    private static final int MAX_REDIS_SLOTS_PER_ENTRY = 10;
+    /** If Redis only inserts, it has finished rehashing when the doubled table is this full. */
+    private static final int REHASHED_AT_PERCENT = 80;
 
     private final Pages pages = new Pages();
     private final long seed;
     private final int prefixBytes;
     private final int tailBytes;
     private int changes;
+    /** The memory that Redis would use for the key strings. */
+    private long redisKeyBytes;
+    /** The number of slots that a Redis table would have after the same insertions and removals. */
+    private int redisSlots = RedisSizes.tableSlots(0);
     /** Nobody reads it; but for it nothing would be read in {@link #bringNear} either. */
     @SuppressWarnings("UnusedVariable")
     private long touched;
@@ -112,6 +120,32 @@ class PackedTable extends Buckets {
     /** What it takes, in bytes. */
     final long capacityBytes() {
         return OBJECTS_BYTES + pages.capacityBytes() + bucketBytes();
+    }
+
+    final long redisKeyBytes() {
+        return redisKeyBytes;
+    }
+
+    final int redisSlots() {
+        return redisSlots;
+    }
+
+    /** Returns the memory that Redis would use for a value with this table, without entries and their strings. */
+    final long redisTableBytes() {
+        // After doubling a table, Redis keeps the old one until enough commands have used it. Reads are not tracked
+        // here, so half of the old table is counted for as long as it may exist.
+        boolean rehashing = size() > redisSlots / 2 && size() * 100L < (long) redisSlots * REHASHED_AT_PERCENT;
+        long slots = rehashing ? redisSlots + redisSlots / 4L : redisSlots;
+        return RedisSizes.OBJECT + RedisSizes.TABLE + slots * RedisSizes.POINTER;
+    }
+
+    /** Recomputes {@link #redisKeyBytes()}, which an image does not contain. */
+    final void recountRedisKeyBytes() {
+        redisKeyBytes = 0;
+        forEachWhile(position -> {
+            redisKeyBytes += RedisSizes.text(keyLength(position));
+            return true;
+        });
     }
 
     // ---- the parts of an entry
@@ -191,6 +225,10 @@ class PackedTable extends Buckets {
         }
         System.arraycopy(buffer, offset, page, at + HEAD_BYTES + prefixBytes + keyBytes - length, length);
         link(hash, position);
+        redisKeyBytes += RedisSizes.text(length);
+        if (size() > redisSlots) {
+            redisSlots = RedisSizes.tableSlots(size());
+        }
         return position;
     }
 
@@ -248,6 +286,7 @@ class PackedTable extends Buckets {
         super.read(in);
         pages.read(in);
         emptying = (int) in.number();
+        redisSlots = RedisSizes.tableSlots(size());
     }
 
     /** The seed of its hashes. */
@@ -258,6 +297,10 @@ class PackedTable extends Buckets {
     /** Removes an entry. */
     final void remove(int position) {
         unlink(position);
+        redisKeyBytes -= RedisSizes.text(keyLength(position));
+        if ((long) size() * MAX_REDIS_SLOTS_PER_ENTRY < redisSlots) {
+            redisSlots = RedisSizes.tableSlots(size());
+        }
         pages.free(position);
     }
 

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SetValue extends Value {
     private static final int OBJECT_BYTES = 24;
+    /** The table entry of a Redis set. The last member of each slot needs none. */
+    private static final int REDIS_ENTRY_BYTES = 16;
 
     private @Nullable Intset integers;
     private @Nullable Listpack pack;
@@ -56,6 +58,20 @@ public final class SetValue extends Value {
     @Override
     public String encoding() {
         return integers != null ? "intset" : pack != null ? "listpack" : "hashtable";
+    }
+
+    @Override
+    long redisBytes() {
+        if (integers != null) {
+            return RedisSizes.packed(integers.lengthBytes());
+        }
+        if (pack != null) {
+            return RedisSizes.packed(pack.lengthBytes());
+        }
+        PackedTable members = members();
+        double load = (double) members.size() / members.redisSlots();
+        long collisions = (long) (members.size() * load * (3 - load) / 6); // expected number, for a load of up to 1
+        return members.redisTableBytes() + members.redisKeyBytes() + collisions * REDIS_ENTRY_BYTES;
     }
 
     @Override
@@ -158,13 +174,15 @@ public final class SetValue extends Value {
     }
 
     /**
-     * One step of a scan: the cursor of the next, 0 when it is over; begin with 0. What is no table is seen in one
-     * step. Every member that is there from the first step to the last is seen at least once.
+     * Visits one page of about {@code count} members. A listpack or intset is always one page.
+     *
+     * @return the cursor of the next page, or 0 after the last page
+     * @see TableScan
      */
-    public long scan(long cursor, Consumer<byte[]> visitor) {
+    public long scan(long cursor, long count, Consumer<byte[]> visitor) {
         PackedTable members = table;
         if (members != null) {
-            return members.scan(cursor, at -> visitor.accept(members.key(at)));
+            return TableScan.page(members, cursor, count, at -> visitor.accept(members.key(at)));
         }
         forEachWhile(member -> {
             visitor.accept(member);

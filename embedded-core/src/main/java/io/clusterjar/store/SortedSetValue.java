@@ -17,6 +17,8 @@ public final class SortedSetValue extends Value {
     private static final double MAX_INTEGER_SCORE = 1L << 62;
 
     private static final int OBJECT_BYTES = 24;
+    /** A table entry and a skip list node of average height. */
+    private static final int REDIS_MEMBER_BYTES = RedisSizes.TABLE_ENTRY + 46;
 
     private @Nullable Listpack pack;
     private @Nullable ScoredMembers table;
@@ -39,6 +41,19 @@ public final class SortedSetValue extends Value {
     @Override
     public String encoding() {
         return pack != null ? "listpack" : "skiplist";
+    }
+
+    @Override
+    long redisBytes() {
+        if (pack != null) {
+            return RedisSizes.packed(pack.lengthBytes());
+        }
+        ScoredMembers members = members();
+        return RedisSizes.SORTED_SET
+                + RedisSizes.allocated(RedisSizes.SKIP_LIST_HEADER)
+                + members.redisTableBytes()
+                + members.redisKeyBytes()
+                + (long) members.size() * REDIS_MEMBER_BYTES;
     }
 
     @Override
@@ -89,13 +104,15 @@ public final class SortedSetValue extends Value {
     }
 
     /**
-     * One step of a scan: the cursor of the next, 0 when it is over; begin with 0. A listpack is seen in one step.
-     * Every member that is there from the first step to the last is seen at least once.
+     * Visits one page of about {@code count} members. A listpack is always one page.
+     *
+     * @return the cursor of the next page, or 0 after the last page
+     * @see TableScan
      */
-    public long scan(long cursor, Visitor visitor) {
+    public long scan(long cursor, long count, Visitor visitor) {
         ScoredMembers members = table;
         if (members != null) {
-            return members.scan(cursor, at -> visitor.visit(members.key(at), members.score(at)));
+            return TableScan.page(members, cursor, count, at -> visitor.visit(members.key(at), members.score(at)));
         }
         forRange(0, size(), false, visitor);
         return 0;

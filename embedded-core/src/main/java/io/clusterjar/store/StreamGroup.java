@@ -14,16 +14,38 @@ public final class StreamGroup {
     /** The number of entries read when it is not known. */
     public static final long UNKNOWN = -1;
 
+    /** The radix tree nodes of a typical group or consumer name. */
+    private static final int REDIS_NAME_BYTES = 32;
+    /** A group with its two radix trees and its name in the radix tree of the stream. */
+    private static final int REDIS_GROUP_BYTES = RedisSizes.STREAM_GROUP + 2 * RedisSizes.RADIX_TREE + REDIS_NAME_BYTES;
+
     private final StreamValue stream;
     private final TreeMap<StreamId, StreamDelivery> pending = new TreeMap<>();
     private final TreeMap<byte[], StreamConsumer> consumers = new TreeMap<>(Bytes::compare);
     private StreamId lastId;
     private long entriesRead;
+    private long redisBytes;
 
     StreamGroup(StreamValue stream, StreamId lastId, long entriesRead) {
         this.stream = stream;
         this.lastId = lastId;
         this.entriesRead = entriesRead;
+        resize(REDIS_GROUP_BYTES);
+    }
+
+    /** Returns the memory that Redis would use for this group, its consumers and its pending entries. */
+    long redisBytes() {
+        return redisBytes;
+    }
+
+    private static long redisBytes(StreamConsumer consumer) {
+        long name = RedisSizes.text(consumer.name().length) + REDIS_NAME_BYTES;
+        return RedisSizes.STREAM_CONSUMER + RedisSizes.RADIX_TREE + name;
+    }
+
+    private void resize(long deltaBytes) {
+        redisBytes += deltaBytes;
+        stream.groupResized(deltaBytes);
     }
 
     /** The id of the entry that was delivered last. */
@@ -62,6 +84,7 @@ public final class StreamGroup {
     public StreamConsumer addConsumer(byte[] name, long seenAtMs, long activeAtMs) {
         StreamConsumer added = new StreamConsumer(name, seenAtMs, activeAtMs);
         consumers.put(name, added);
+        resize(redisBytes(added));
         return added;
     }
 
@@ -71,6 +94,8 @@ public final class StreamGroup {
         pending.keySet().removeAll(consumer.pending().keySet());
         stream.pendingChanged(pending.size() - before);
         consumers.remove(consumer.name());
+        resize(-redisBytes(consumer));
+        consumer.pending().keySet().forEach(id -> resize(-RedisSizes.delivery(id)));
     }
 
     // ---- what is pending
@@ -86,6 +111,7 @@ public final class StreamGroup {
         pending.put(id, delivery);
         to.pending().put(id, delivery);
         stream.pendingChanged(1);
+        resize(RedisSizes.delivery(id));
         return delivery;
     }
 
@@ -106,6 +132,7 @@ public final class StreamGroup {
         }
         delivery.consumer().pending().remove(id);
         stream.pendingChanged(-1);
+        resize(-RedisSizes.delivery(id));
         return true;
     }
 

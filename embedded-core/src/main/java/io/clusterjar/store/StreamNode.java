@@ -21,6 +21,8 @@ final class StreamNode {
 
     private final StreamId id;
     private final Listpack pack;
+    /** The memory that Redis would use for the listpack, as last counted by {@link StreamNodes}. */
+    long redisBytes;
 
     StreamNode(StreamId id, Listpack pack) {
         this.id = id;

@@ -8,6 +8,7 @@ final class StreamNodes {
     private @Nullable StreamNode[] nodes = new StreamNode[2];
     private int head;
     private int count;
+    private long redisBytes;
 
     int count() {
         return count;
@@ -34,9 +35,23 @@ final class StreamNodes {
             head = 0;
         }
         nodes[head + count++] = node;
+        recount(node, 0);
+    }
+
+    /** Returns the memory that Redis would use for the nodes and their radix tree. */
+    long redisBytes() {
+        return RedisSizes.RADIX_TREE + (long) count * RedisSizes.RADIX_KEY + redisBytes;
+    }
+
+    /** Updates the Redis size of a node, for which Redis has reserved at least {@code reservedBytes}. */
+    void recount(StreamNode node, long reservedBytes) {
+        long bytes = RedisSizes.allocated(Math.max(reservedBytes, node.pack().lengthBytes()));
+        redisBytes += bytes - node.redisBytes;
+        node.redisBytes = bytes;
     }
 
     void remove(int index) {
+        redisBytes -= get(index).redisBytes;
         if (index == 0) {
             nodes[head++] = null;
         } else {

@@ -25,6 +25,8 @@ public final class StreamValue extends Value {
     private final TreeMap<byte[], StreamGroup> groups = new TreeMap<>(Bytes::compare);
     /** How many entries are pending in all groups. */
     private long pending;
+    /** The memory that Redis would use for all groups. */
+    private long redisGroupBytes;
 
     private long length;
     private StreamId lastId = StreamId.MIN;
@@ -43,6 +45,11 @@ public final class StreamValue extends Value {
     @Override
     public String encoding() {
         return "stream";
+    }
+
+    @Override
+    long redisBytes() {
+        return RedisSizes.OBJECT + RedisSizes.STREAM + nodes.redisBytes() + redisGroupBytes;
     }
 
     /** The nodes between the first and the last are taken to be like these two. */
@@ -210,11 +217,15 @@ public final class StreamValue extends Value {
         if (last == null || isFull(last, bytes, maxBytes, maxEntries)) {
             if (last != null) {
                 last.pack().trim();
+                nodes.recount(last, 0);
             }
             last = StreamNode.create(id, words, from);
             nodes.add(last);
+            long space = RedisSizes.STREAM_NODE_SPACE;
+            nodes.recount(last, maxBytes == 0 ? space : Math.min(space, maxBytes));
         }
         last.append(id, words, from);
+        nodes.recount(last, last.redisBytes);
         length++;
         entriesAdded++;
         lastId = id;
@@ -365,7 +376,13 @@ public final class StreamValue extends Value {
     public boolean removeGroup(byte[] name) {
         StreamGroup group = groups.remove(name);
         pending -= group == null ? 0 : group.pending().size();
+        redisGroupBytes -= group == null ? 0 : group.redisBytes();
         return group != null;
+    }
+
+    /** Records that the Redis size of a group has changed. */
+    void groupResized(long deltaBytes) {
+        redisGroupBytes += deltaBytes;
     }
 
     /** Says that more entries are pending in a group, or fewer. */

@@ -14,12 +14,10 @@ import org.jspecify.annotations.Nullable;
  * counting makes it an integer again.
  */
 public final class StringValue extends Value {
-    /** The longest string that Redis keeps beside its header. */
-    private static final int EMBEDDED_MAX_BYTES = 44;
-    /** Digits and sign of the longest integer. */
-    private static final int INTEGER_MAX_BYTES = 20;
     /** Buffers grow twofold up to here, then by as much at a time. */
     private static final int GROWTH_MAX_BYTES = 1024 * 1024;
+    /** The most spare room that Redis adds to a growing sparse HyperLogLog. */
+    private static final int SPLICE_GROWTH_MAX_BYTES = 300;
 
     /** This object, and the head of its buffer. */
     private static final int OBJECT_BYTES = 64;
@@ -42,6 +40,8 @@ public final class StringValue extends Value {
     private long word;
     /** The bytes of a long string that has changed, null when {@link #bytes} holds them. */
     private @Nullable Chunks chunks;
+    /** The capacity that Redis would have requested when the string last grew, or 0 if it never grew. */
+    private int redisCapacity;
 
     private StringValue(byte[] bytes, int offset, long word) {
         this.bytes = bytes;
@@ -86,7 +86,7 @@ public final class StringValue extends Value {
      * changed, and must stay as it is until then.
      */
     public static StringValue of(byte[] source, int offset, int lengthBytes) {
-        if (looksLikeInteger(source, offset, lengthBytes)) {
+        if (IntegerText.looksLikeInteger(source, offset, lengthBytes)) {
             try {
                 return of(Numbers.parseLong(source, offset, lengthBytes));
             } catch (NotANumber tooLarge) {
@@ -120,33 +120,13 @@ public final class StringValue extends Value {
     public static StringValue zeros(int lengthBytes) {
         StringValue zeros = raw(Bytes.EMPTY);
         zeros.widen(lengthBytes);
+        zeros.redisCapacity = 0;
         return zeros;
     }
 
     /** A string that is {@code raw} whatever it shows and however short it is. {@code own} is kept, not copied. */
     public static StringValue raw(byte[] own) {
         return new StringValue(own, 0, EDITED | own.length);
-    }
-
-    /** Whether it is worth trying: parsing throws at what is no integer, which is dear for the common string. */
-    private static boolean looksLikeInteger(byte[] source, int offset, int lengthBytes) {
-        if (lengthBytes == 0 || lengthBytes > INTEGER_MAX_BYTES) {
-            return false;
-        }
-        int at = offset;
-        int end = offset + lengthBytes;
-        if (source[at] == '-' && ++at == end) {
-            return false;
-        }
-        if (source[at] == '0') {
-            return lengthBytes == 1;
-        }
-        for (; at < end; at++) {
-            if (source[at] < '0' || source[at] > '9') {
-                return false;
-            }
-        }
-        return true;
     }
 
     @Override
@@ -156,7 +136,7 @@ public final class StringValue extends Value {
 
     @Override
     public String encoding() {
-        return isInteger() ? "int" : isEdited() || lengthBytes() > EMBEDDED_MAX_BYTES ? "raw" : "embstr";
+        return isInteger() ? "int" : isEdited() || lengthBytes() > RedisSizes.EMBEDDED_MAX_BYTES ? "raw" : "embstr";
     }
 
     /** Whether it is kept as an integer; then {@link #integer()} holds it, else {@link #buffer()}. */
@@ -174,7 +154,7 @@ public final class StringValue extends Value {
         if (isInteger()) {
             return word;
         }
-        if ((int) word > INTEGER_MAX_BYTES || !looksLikeInteger(buffer(), offset, (int) word)) {
+        if ((int) word > IntegerText.MAX_BYTES || !IntegerText.looksLikeInteger(buffer(), offset, (int) word)) {
             throw NotANumber.INSTANCE;
         }
         return Numbers.parseLong(buffer(), offset, (int) word);
@@ -241,7 +221,7 @@ public final class StringValue extends Value {
 
     /** How many bytes it shows. */
     public int lengthBytes() {
-        return isInteger() ? digits(word) : (int) word;
+        return isInteger() ? IntegerText.digits(word) : (int) word;
     }
 
     /** How many bytes it has room for where it is. */
@@ -257,6 +237,16 @@ public final class StringValue extends Value {
         }
         long moved = chunked || value == null ? 0 : value.lengthBytes();
         return moved + count + 2 * Chunks.BYTES + lengthBytes / Chunks.BYTES * Long.BYTES;
+    }
+
+    @Override
+    long redisBytes() {
+        if (isInteger()) {
+            return RedisSizes.OBJECT;
+        }
+        return isEdited()
+                ? RedisSizes.OBJECT + RedisSizes.growableText(Math.max(redisCapacity, lengthBytes()))
+                : RedisSizes.string(lengthBytes());
     }
 
     @Override
@@ -290,7 +280,12 @@ public final class StringValue extends Value {
 
     /** Whether it is an integer of those that Redis has once for all keys. */
     public boolean isSmallInteger() {
-        return isInteger() && word >= 0 && word < SHARED_INTEGERS;
+        return isInteger() && isSmall(word);
+    }
+
+    /** Returns true for an integer that Redis may share between keys. */
+    static boolean isSmall(long integer) {
+        return integer >= 0 && integer < SHARED_INTEGERS;
     }
 
     /** Whether it has a buffer of its own, which may be changed in place: {@code raw} for good. */
@@ -326,6 +321,7 @@ public final class StringValue extends Value {
             Arrays.fill(bytes, length, lengthBytes(), (byte) 0); // behind the end there are zeros, always
         }
         word = EDITED | length;
+        redisCapacity = 0;
         return true;
     }
 
@@ -335,6 +331,7 @@ public final class StringValue extends Value {
         chunks = null;
         offset = 0;
         word = value;
+        redisCapacity = 0;
         KeyEntry entry = home();
         if (entry != null) {
             entry.store(value);
@@ -358,6 +355,7 @@ public final class StringValue extends Value {
 
     /** Becomes {@code raw} and at least {@code minLengthBytes} long, zeros at the end, ready to be written to. */
     public void widen(int minLengthBytes) {
+        redisCapacity = RedisSizes.grownCapacity(redisCapacity, lengthBytes(), minLengthBytes, GROWTH_MAX_BYTES);
         int length = Math.max(lengthBytes(), minLengthBytes);
         boolean fits = length <= Chunks.BYTES || isEdited() && length <= bytes.length;
         if (chunks == null && fits) {
@@ -384,6 +382,7 @@ public final class StringValue extends Value {
     public void splice(int position, int oldCount, byte[] source, int offset, int count) {
         int end = lengthBytes();
         int delta = count - oldCount;
+        redisCapacity = RedisSizes.grownCapacity(redisCapacity, lengthBytes(), end + delta, SPLICE_GROWTH_MAX_BYTES);
         byte[] target = growTo(end + Math.max(0, delta));
         System.arraycopy(target, position + oldCount, target, position + count, end - position - oldCount);
         System.arraycopy(source, offset, target, position, count);
@@ -395,6 +394,7 @@ public final class StringValue extends Value {
 
     /** Becomes {@code raw} with other bytes. {@code own} is kept, not copied. */
     public void become(byte[] own) {
+        redisCapacity = 0;
         become(own, null, own.length);
     }
 
@@ -431,17 +431,5 @@ public final class StringValue extends Value {
             return copy;
         }
         return isInteger() ? of(word) : isEdited() ? raw(toBytes()) : text(toBytes());
-    }
-
-    private static int digits(long value) {
-        if (value == Long.MIN_VALUE) {
-            return INTEGER_MAX_BYTES;
-        }
-        int count = value < 0 ? 2 : 1;
-        long rest = Math.abs(value);
-        for (long limit = 10; rest >= limit && limit <= Long.MAX_VALUE / 10; limit *= 10) {
-            count++;
-        }
-        return rest >= 1_000_000_000_000_000_000L ? INTEGER_MAX_BYTES - (value < 0 ? 0 : 1) : count;
     }
 }

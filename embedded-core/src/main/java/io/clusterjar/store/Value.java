@@ -19,6 +19,9 @@ public abstract sealed class Value permits StringValue, ListValue, SetValue, Has
      */
     public abstract long memoryBytes();
 
+    /** Returns the memory that Redis would allocate for this value. Takes constant time. */
+    abstract long redisBytes();
+
     /** Says that it shows what {@code entry} holds in its page; null when it stands for itself from now on. */
     final void home(@Nullable KeyEntry entry) {
         home = entry;

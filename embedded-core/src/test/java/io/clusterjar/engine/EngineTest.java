@@ -396,6 +396,10 @@ class EngineTest {
         assertThat(asked[0]).isFalse();
     }
 
+    private static int bufferBytes(Connection connection) {
+        return connection.queryBufferCapacity() + connection.out().buffer().length;
+    }
+
     /** There may be thousands, in pools. */
     @Test
     void shouldKeepNoLargeBuffersForAClientThatIsSilent() {
@@ -403,9 +407,9 @@ class EngineTest {
         client.raw(request.substring(0, 30_000));
         client.raw(request.substring(30_000));
         client.call("GET k");
-        assertThat(UsedMemory.bytes(client.connection())).isGreaterThan(60_000);
+        assertThat(bufferBytes(client.connection())).isGreaterThan(60_000);
         world.advance(4000);
-        assertThat(UsedMemory.bytes(client.connection())).isLessThan(2000);
+        assertThat(bufferBytes(client.connection())).isLessThan(2000);
         assertThat(client.call("STRLEN k")).isEqualTo(":40000\\r\\n");
     }
 

@@ -227,6 +227,45 @@ class ValueCellarTest {
         }
     }
 
+    private static long redisBytes(Keyspace keys) {
+        return keys.all().stream().mapToLong(Database::redisDataBytes).sum();
+    }
+
+    @Test
+    void shouldCountKeysAndHeapValuesWhenAnImageWasRead() {
+        Keyspace stowed = keysWithCellar(0);
+        for (int i = 0; i < 100; i++) {
+            stowed.db(0).put(bytes("short" + i), StringValue.of(text(20)), false);
+            stowed.db(0).put(bytes("count" + i), StringValue.of(i), false);
+            stowed.db(1).put(bytes("large" + i), StringValue.of(text(1000)), false);
+        }
+        for (int round = 0; round < 20; round++) {
+            stowed.settle();
+        }
+        assertThat(stowed.awayCount()).isEqualTo(100);
+        Keyspace again = new Keyspace(2, 7, false);
+        read(image(stowed), again);
+        again.db(0).remove(bytes("short99")); // before the totals are rebuilt
+
+        assertThat(again.db(0).smallIntegers()).isEqualTo(100);
+        assertThat(redisBytes(again)).isEqualTo(redisBytes(stowed) - 16 - 40).isEqualTo(3 * 1520 + 100 * 40 - 56);
+    }
+
+    @Test
+    void shouldCountNothingWhenAllKeysOfAnImageAreRemoved() {
+        Keyspace stowed = keysWithCellar(20_000);
+        change(new Keyspace(2, 7, false), stowed, 2000);
+        Keyspace again = new Keyspace(2, 7, false);
+        read(image(stowed), again);
+        assertThat(redisBytes(again)).isPositive();
+
+        change(new Keyspace(2, 7, false), again, 2000);
+        for (Database db : again.all()) {
+            db.forEachWhile(entry -> db.remove(entry.key()));
+        }
+        assertThat(redisBytes(again)).isZero();
+    }
+
     @Test
     void shouldKnowAValueThatWasCopiedWhenItWouldComeBackInAnotherForm() {
         HashValue hash = new HashValue();

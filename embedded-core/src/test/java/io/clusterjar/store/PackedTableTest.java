@@ -234,7 +234,7 @@ class PackedTableTest {
             long cursor = 0;
             int calls = 0;
             do {
-                cursor = table.scan(cursor, position -> seen.add(value(position)));
+                cursor = TableScan.page(table, cursor, 3, position -> seen.add(value(position)));
                 int adding = random.nextInt(60);
                 if (random.nextInt(40) == 0) {
                     while (first < passing) {
@@ -261,9 +261,10 @@ class PackedTableTest {
         long cursor = 0;
         int[] visited = {0};
         do {
-            cursor = table.scan(cursor, position -> {
+            cursor = table.scanWhile(cursor, position -> {
                 visited[0]++;
                 table.remove(position);
+                return true;
             });
         } while (cursor != 0);
         assertThat(visited[0]).isEqualTo(1000);
@@ -303,7 +304,7 @@ class PackedTableTest {
     @Test
     void shouldHaveNothingWhenEmpty() {
         assertThat(table.random(random(1))).isEqualTo(Buckets.NONE);
-        assertThat(table.scan(0, position -> {})).isZero();
+        assertThat(TableScan.page(table, 0, 1, position -> {})).isZero();
         assertThat(find(1)).isEqualTo(Buckets.NONE);
         assertThat(table.capacityBytes()).isLessThan(500);
     }

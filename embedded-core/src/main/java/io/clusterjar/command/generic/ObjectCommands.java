@@ -4,7 +4,6 @@ import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.config.ServerConfig;
 import io.clusterjar.store.Frequency;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.StringValue;
@@ -40,14 +39,10 @@ final class ObjectCommands {
         if (entry == null) {
             return call.reply().nullBulk();
         }
-        boolean shared = entry.value() instanceof StringValue value && value.isSmallInteger() && shares(call.config());
+        boolean shared = entry.value() instanceof StringValue value
+                && value.isSmallInteger()
+                && call.config().sharesIntegers();
         return call.reply().integer(shared ? Integer.MAX_VALUE : 1);
-    }
-
-    /** Redis shares its small integers, unless it has to know of each key when it was used. */
-    private static boolean shares(ServerConfig config) {
-        String policy = config.text(ConfigKey.MAXMEMORY_POLICY);
-        return config.number(ConfigKey.MAXMEMORY) == 0 || !policy.endsWith("-lru") && !policy.endsWith("-lfu");
     }
 
     static CallOutcome idleTime(Call call) {

@@ -20,13 +20,10 @@ final class ScanCommand {
         Database db = call.db();
         List<KeyEntry> visited = new ArrayList<>();
         Growth growth = Growth.toReply(call, null);
-        long steps = options.maxSteps();
-        do {
-            cursor = db.scan(cursor, entry -> {
-                growth.add(entry.key().length);
-                visited.add(entry);
-            });
-        } while (cursor != 0 && --steps >= 0 && visited.size() < options.count());
+        cursor = db.scan(cursor, options.count(), entry -> {
+            growth.add(entry.key().length);
+            visited.add(entry);
+        });
         visited.removeIf(entry -> !isShown(call, options, entry));
         Reply reply = call.reply();
         reply.array(2);

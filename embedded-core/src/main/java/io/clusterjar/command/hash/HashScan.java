@@ -22,19 +22,13 @@ final class HashScan {
         if (hash != null) {
             ScanOptions options = ScanOptions.of(call.args(), 3, false);
             Growth growth = Growth.toReply(call, null);
-            long[] visited = {0};
-            long steps = options.maxSteps();
-            next = cursor;
-            do {
-                next = hash.scan(next, (field, value) -> {
-                    visited[0]++;
-                    if (options.matches(field.toBytes())) {
-                        growth.add(0); // they stay where they are
-                        found.add(field);
-                        found.add(value);
-                    }
-                });
-            } while (next != 0 && --steps >= 0 && visited[0] < options.count());
+            next = hash.scan(cursor, options.count(), (field, value) -> {
+                if (options.matches(field.toBytes())) {
+                    growth.add(0); // they stay where they are
+                    found.add(field);
+                    found.add(value);
+                }
+            });
         }
         return reply(call.reply(), next, found);
     }

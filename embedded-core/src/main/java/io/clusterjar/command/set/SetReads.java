@@ -62,18 +62,12 @@ final class SetReads {
         if (set != null) {
             ScanOptions options = ScanOptions.of(call.args(), 3, false);
             Growth growth = Growth.toReply(call, null);
-            long[] visited = {0};
-            long steps = options.maxSteps();
-            next = cursor;
-            do {
-                next = set.scan(next, member -> {
-                    visited[0]++;
-                    if (options.matches(member)) {
-                        growth.add(member.length);
-                        found.add(member);
-                    }
-                });
-            } while (next != 0 && --steps >= 0 && visited[0] < options.count());
+            next = set.scan(cursor, options.count(), member -> {
+                if (options.matches(member)) {
+                    growth.add(member.length);
+                    found.add(member);
+                }
+            });
         }
         Reply reply = call.reply();
         reply.array(2);

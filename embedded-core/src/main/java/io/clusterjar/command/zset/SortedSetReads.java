@@ -79,20 +79,14 @@ final class SortedSetReads {
         if (set != null) {
             ScanOptions options = ScanOptions.of(call.args(), 3, false);
             Growth growth = Growth.toReply(call, null);
-            long[] visited = {0};
-            long steps = options.maxSteps();
-            next = cursor;
-            do {
-                next = set.scan(next, (member, score) -> {
-                    visited[0]++;
-                    if (options.matches(member)) {
-                        growth.add(member.length);
-                        members.add(member);
-                        scores.add(score);
-                    }
-                    return true;
-                });
-            } while (next != 0 && --steps >= 0 && visited[0] < options.count());
+            next = set.scan(cursor, options.count(), (member, score) -> {
+                if (options.matches(member)) {
+                    growth.add(member.length);
+                    members.add(member);
+                    scores.add(score);
+                }
+                return true;
+            });
         }
         Reply reply = call.reply();
         reply.array(2);

@@ -1,6 +1,7 @@
 package io.clusterjar.engine.connection;
 
 import io.clusterjar.engine.Caller;
+import io.clusterjar.engine.ClientMemory;
 import io.clusterjar.engine.Command;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.Session;
@@ -63,8 +64,7 @@ public final class ClientLine {
         line.append(" obl=").append(replies);
         line.append(" oll=").append(queued > 0 ? 1 : 0);
         line.append(" omem=").append(queued);
-        line.append(" tot-mem=")
-                .append(client.queryBufferCapacity() + client.out().buffer().length + multiBytes + queued);
+        line.append(" tot-mem=").append(ClientMemory.total(client, nowMs));
         line.append(" events=").append(queued > 0 ? "rw" : "r");
         line.append(" cmd=").append(command == null ? "NULL" : command.name());
         line.append(" user=")

@@ -1,10 +1,14 @@
 package io.clusterjar.engine.connection;
 
+import io.clusterjar.engine.ClientMemory;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** How keys are tracked for one client. */
-final class TrackingState {
+final class TrackingState implements ClientMemory.Attachment {
+    /** Redis counts 32 bytes per radix tree node, and a prefix has about two nodes. */
+    private static final int PREFIX_BYTES = 64;
+
     /** Whether the end of the client will be heard. */
     boolean heard;
 
@@ -18,6 +22,11 @@ final class TrackingState {
     long redirect;
     /** Prefixes of a broadcasting client, in the order of their bytes. */
     final Set<String> prefixes = new TreeSet<>();
+
+    @Override
+    public long redisBytes() {
+        return (long) prefixes.size() * PREFIX_BYTES;
+    }
 
     void reset() {
         on = false;

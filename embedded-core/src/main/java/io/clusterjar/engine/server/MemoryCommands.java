@@ -7,7 +7,6 @@ import io.clusterjar.command.Reply;
 import io.clusterjar.command.Words;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.EngineCall;
-import io.clusterjar.engine.UsedMemory;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.Database;
 import io.clusterjar.store.KeyEntry;
@@ -19,7 +18,6 @@ import java.util.stream.IntStream;
 final class MemoryCommands {
     private static final long DEFAULT_SAMPLES = 5;
 
-    private static final long TABLE_ENTRY_BYTES = 24;
     /** Below this the doctor has nothing to look at. */
     private static final long DOCTOR_LEAST_BYTES = 5 * 1024 * 1024;
 
@@ -84,24 +82,25 @@ final class MemoryCommands {
                 .toList();
         long keys = databases.stream().mapToLong(Database::size).sum();
         long used = use.total();
-        long net = used - UsedMemory.EMPTY_SERVER_BYTES;
+        long net = used - use.startup();
         Reply reply = call.reply();
         reply.map(27 + databases.size());
         number(reply, "peak.allocated", memory.peakBytes());
         number(reply, "total.allocated", used);
-        number(reply, "startup.allocated", UsedMemory.EMPTY_SERVER_BYTES);
-        number(reply, "replication.backlog", 0);
+        number(reply, "startup.allocated", use.startup());
+        number(reply, "replication.backlog", use.backlog());
         number(reply, "clients.slaves", use.replicas());
         number(reply, "clients.normal", use.normalClients());
-        for (String name : new String[] {"cluster.links", "aof.buffer", "lua.caches", "functions.caches"}) {
-            number(reply, name, 0);
-        }
+        number(reply, "cluster.links", 0);
+        number(reply, "aof.buffer", 0);
+        number(reply, "lua.caches", engine.stats().scriptBytes);
+        number(reply, "functions.caches", engine.usedMemory().functionBytes());
         for (Database db : databases) {
             reply.bulk("db." + db.index());
             reply.map(3);
-            number(reply, "overhead.hashtable.main", db.size() * TABLE_ENTRY_BYTES + MemoryUsage.table(db.size()));
-            number(reply, "overhead.hashtable.expires", db.expiresCount() * (TABLE_ENTRY_BYTES + 8));
-            number(reply, "overhead.hashtable.slot-to-keys", engine.clusterEnabled() ? db.size() * 16L : 0);
+            number(reply, "overhead.hashtable.main", db.redisKeyTableBytes());
+            number(reply, "overhead.hashtable.expires", db.redisExpiryTableBytes());
+            number(reply, "overhead.hashtable.slot-to-keys", db.redisSlotLinkBytes());
         }
         number(reply, "overhead.total", use.overhead());
         number(reply, "keys.count", keys);

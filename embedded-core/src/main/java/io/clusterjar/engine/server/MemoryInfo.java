@@ -1,7 +1,6 @@
 package io.clusterjar.engine.server;
 
 import io.clusterjar.config.ConfigKey;
-import io.clusterjar.engine.Caller;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.UsedMemory;
 
@@ -9,14 +8,15 @@ import io.clusterjar.engine.UsedMemory;
 final class MemoryInfo {
     private static final long TOTAL_BYTES = 16L << 30;
 
-    /** How much is used for what, in bytes. */
-    record Use(long normalClients, long replicas, long data) {
+    /**
+     * The parts of {@code used_memory}, in bytes.
+     *
+     * @param replicas pending output of replicas, which does not count against {@code maxmemory}
+     * @param data key names and values, without the hash tables of the databases
+     */
+    record Use(long total, long startup, long normalClients, long backlog, long replicas, long data) {
         long overhead() {
-            return UsedMemory.EMPTY_SERVER_BYTES + normalClients + replicas;
-        }
-
-        long total() {
-            return overhead() + data;
+            return total - data;
         }
     }
 
@@ -30,8 +30,11 @@ final class MemoryInfo {
     /** What is used now; the peak is the greatest of these answers. */
     Use use() {
         UsedMemory used = engine.usedMemory();
-        Use use =
-                new Use(used.clientBytes(Caller.Kind.CLIENT), used.clientBytes(Caller.Kind.REPLICA), used.dataBytes());
+        long clients = used.measureClients();
+        long replicas = used.replicaOutputBytes();
+        long data = used.keyspaceBytes() - used.tableBytes();
+        Use use = new Use(
+                used.countedBytes() + replicas, used.startupBytes(), clients, used.backlogBytes(), replicas, data);
         peakBytes = Math.max(peakBytes, use.total());
         return use;
     }
@@ -44,15 +47,15 @@ final class MemoryInfo {
         Use use = use();
         long used = use.total();
         long data = use.data();
-        long functions = engine.libraries().sizeBytes();
+        long functions = engine.usedMemory().functionBytes();
         out.bytes("used_memory", used)
                 .bytes("used_memory_rss", used)
                 .bytes("used_memory_peak", peakBytes)
                 .add("used_memory_peak_perc", InfoText.decimal(100.0 * used / peakBytes) + "%")
                 .add("used_memory_overhead", use.overhead())
-                .add("used_memory_startup", UsedMemory.EMPTY_SERVER_BYTES)
+                .add("used_memory_startup", use.startup())
                 .add("used_memory_dataset", data)
-                .add("used_memory_dataset_perc", percent(data, used - UsedMemory.EMPTY_SERVER_BYTES))
+                .add("used_memory_dataset_perc", percent(data, used - use.startup()))
                 .add("allocator_allocated", used)
                 .add("allocator_active", used)
                 .add("allocator_resident", used)
@@ -78,9 +81,9 @@ final class MemoryInfo {
                 .add("rss_overhead_bytes", 0)
                 .add("mem_fragmentation_ratio", 1.0)
                 .add("mem_fragmentation_bytes", 0)
-                .add("mem_not_counted_for_evict", 0)
-                .add("mem_replication_backlog", 0)
-                .add("mem_total_replication_buffers", 0)
+                .add("mem_not_counted_for_evict", use.replicas())
+                .add("mem_replication_backlog", use.backlog())
+                .add("mem_total_replication_buffers", use.backlog() + use.replicas())
                 .add("mem_clients_slaves", use.replicas())
                 .add("mem_clients_normal", use.normalClients())
                 .add("mem_cluster_links", 0)

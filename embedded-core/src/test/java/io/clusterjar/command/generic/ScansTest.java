@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterjar.command.CallFixture;
 import io.clusterjar.command.hash.HashCommands;
+import io.clusterjar.command.set.SetCommands;
 import io.clusterjar.command.string.StringCommands;
+import io.clusterjar.command.zset.SortedSetCommands;
 import io.clusterjar.testing.RespText;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
@@ -12,10 +14,17 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a scan promises: whatever is there from its first call to its last is shown, while all else comes and goes. */
 class ScansTest {
-    private final CallFixture node = new CallFixture(new GenericCommands(), new StringCommands(), new HashCommands());
+    private final CallFixture node = new CallFixture(
+            new GenericCommands(),
+            new StringCommands(),
+            new HashCommands(),
+            new SetCommands(),
+            new SortedSetCommands());
 
     @Test
     void shouldShowEveryKeyThatStaysWhenTheTableGrows() {
@@ -82,6 +91,31 @@ class ScansTest {
         assertThat(node.run("DBSIZE")).isEqualTo(":1\\r\\n");
         assertThat(node.events()).containsExactly("expired a");
         assertThat(node.propagated()).containsExactly("DEL a");
+    }
+
+    /** The ranges cover what Redis needs with different hash seeds. */
+    @ParameterizedTest
+    @CsvSource({
+        "SET k%d v, SCAN, 12, 10, 2, 2",
+        "SET k%d v, SCAN, 7, 4, 2, 2",
+        "SET k%d v, SCAN, 100, 1, 60, 80",
+        "SET k%d v, SCAN, 1000, 10, 90, 100",
+        "SET k%d v, SCAN, 1000, 2000, 1, 1",
+        "HSET c f%d v, HSCAN c, 1000, 1, 600, 680",
+        "HSET c f%d v, HSCAN c, 100, 1, 1, 1",
+        "SADD c m%d, SSCAN c, 1000, 3, 265, 300",
+        "SADD c %d, SSCAN c, 500, 3, 1, 1",
+        "ZADD c 1 m%d, ZSCAN c, 1000, 10, 90, 100"
+    })
+    void shouldNeedAsManyPagesAsRedisWhenCountIsGiven(
+            String write, String command, int size, int count, int minPages, int maxPages) {
+        for (int i = 0; i < size; i++) {
+            node.run(write.formatted(i));
+        }
+        int[] pages = {1};
+        Set<String> seen = scan(command + " ", "COUNT " + count, turn -> pages[0]++);
+        assertThat(pages[0]).isBetween(minPages, maxPages);
+        assertThat(seen).hasSizeGreaterThanOrEqualTo(size);
     }
 
     private static Set<String> names(String prefix, int count) {

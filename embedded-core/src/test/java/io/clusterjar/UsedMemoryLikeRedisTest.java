@@ -1,0 +1,25 @@
+package io.clusterjar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.clusterjar.testing.BesideRedis;
+import io.clusterjar.testing.RealRedis;
+import io.clusterjar.testing.RespClient;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Compares the growth of {@code used_memory} with a real server. */
+@Tag("slow")
+@BesideRedis("--latency-tracking no --slowlog-log-slower-than -1")
+class UsedMemoryLikeRedisTest {
+    @ParameterizedTest
+    @EnumSource
+    void shouldGrowAsInRedisWhenDataIsWritten(MemoryWorkload workload, RealRedis redis, EmbeddedRedis ours) {
+        try (RespClient real = redis.connect()) {
+            assertThat(workload.measure(ours.node(0)::execute))
+                    .isCloseTo(workload.measure(real::call), withinPercentage(15));
+        }
+    }
+}
