@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 5, unit = TimeUnit.HOURS)
 @Tag("once")
+@Tag("slow")
 class AofCrashTest {
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 20);
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);

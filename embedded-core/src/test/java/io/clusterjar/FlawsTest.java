@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 class FlawsTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
     private static final int MOST_FAULTS_THAT_MATTER = 4;

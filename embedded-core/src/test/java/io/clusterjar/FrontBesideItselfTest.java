@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code -Dclusterjar.test.rounds=1000} plays more rounds, {@code -Dclusterjar.test.seed} others.
  */
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class FrontBesideItselfTest {
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.rounds", 150);
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);

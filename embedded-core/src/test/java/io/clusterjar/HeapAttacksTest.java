@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * within a second.
  */
 @Timeout(600)
+@Tag("slow")
 class HeapAttacksTest {
     /** Elements of large collections, and requests of long pipelines. */
     private static final int MANY = Integer.getInteger("clusterjar.test.keys", 20_000);

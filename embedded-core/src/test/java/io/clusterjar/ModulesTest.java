@@ -33,6 +33,7 @@ import org.snakeyaml.engine.v2.api.Load;
  * installed. It uses each of the packages that are exported, and no flag.
  */
 @Tag("once")
+@Tag("slow")
 class ModulesTest {
     private static final String MODULE = "io.clusterjar.core";
     private static final String USERS_MODULE = "module shop { requires " + MODULE + "; }";

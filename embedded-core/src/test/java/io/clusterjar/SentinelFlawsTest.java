@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 class SentinelFlawsTest {
     private static final int MOST_FAULTS_THAT_MATTER = 4;
     private static final int SHRINKING_RUNS = 100;

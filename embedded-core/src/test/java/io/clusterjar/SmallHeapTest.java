@@ -16,10 +16,12 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jctools.queues.MessagePassingQueue;
 import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Saving, loading and full synchronisations, where the heap has no room for the data twice. */
+@Tag("slow")
 class SmallHeapTest {
     @TempDir
     Path directory;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three nodes here and three in another JVM are one cluster, which outlives the other JVM. */
 @Tag("once")
+@Tag("slow")
 class TwoJvmsTest {
     /** Two of the six nodes are replicas then. */
     private static final int MASTERS = 4;

@@ -16,11 +16,13 @@ import io.clusterjar.testing.Allocated;
 import java.util.List;
 import org.assertj.core.data.Offset;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What data are said to take follows every change of them, also those that are no news to watchers. */
+@Tag("slow")
 class UsedMemoryTest {
     private static final int COUNT = 2000;
     private static final String TEXT = "x".repeat(100);

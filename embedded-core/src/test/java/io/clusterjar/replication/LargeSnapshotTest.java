@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * file.
  */
 @Tag("once")
+@Tag("slow")
 class LargeSnapshotTest {
     private static final int VALUE_BYTES = 1 << 26;
     private static final int KEYS = 33;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 class SameRunOnEveryJvmTest {
     private static final String OWN_HOME = System.getProperty("java.home");
     private static final int SEEDS = 2;

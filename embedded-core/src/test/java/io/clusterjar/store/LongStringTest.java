@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("once")
+@Tag("slow")
 class LongStringTest {
     @Test
     void shouldAgreeWithAnArrayWhenChangedAtRandom() {

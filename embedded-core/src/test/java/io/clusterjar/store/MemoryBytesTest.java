@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a database says that it takes is what the JVM holds for it, to within a fifth. */
+@Tag("slow")
 class MemoryBytesTest {
     private enum Data {
         STRINGS(100_000, i -> StringValue.of(Bytes.latin1("value:" + i))),

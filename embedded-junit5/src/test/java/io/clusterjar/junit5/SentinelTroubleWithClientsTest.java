@@ -24,6 +24,7 @@ import redis.clients.jedis.RedisSentinelClient;
 /** Jedis, Lettuce and Redisson side by side, through what happens to sentinels besides the death of a master. */
 @RedisSentinel(replicas = 2, minReplicasToWrite = 1, downAfter = "5s")
 @Tag("once")
+@Tag("slow")
 class SentinelTroubleWithClientsTest {
     private EmbeddedSentinel redis;
     private ClusterNode master;

@@ -9,10 +9,12 @@ import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.Simulation;
 import io.clusterjar.simulation.plan.FaultMix;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 
+@Tag("slow")
 class VisitsTest {
     @SimulatedCluster(replicas = 1, faults = "standard", seeds = "1..20", duration = "5m")
     void shouldNeverCountMoreVisitsThanThereWere(Run run, RedisClusterClient jedis) {

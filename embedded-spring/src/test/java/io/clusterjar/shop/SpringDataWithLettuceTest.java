@@ -9,6 +9,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 
 /** Spring Data Redis as applications use it, with Lettuce. */
 @Tag("once")
+@Tag("slow")
 class SpringDataWithLettuceTest {
     private static final String CLIENT = "spring.data.redis.client-type=lettuce";
 

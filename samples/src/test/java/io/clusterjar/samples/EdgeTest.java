@@ -24,6 +24,7 @@ import redis.clients.jedis.StreamEntryID;
 
 /** A box is killed again and again, in a JVM of its own, and its link comes and goes. */
 @Tag("once")
+@Tag("slow")
 class EdgeTest {
     private static final List<String> FLAGS = List.of(
             "--add-opens=java.base/java.lang=ALL-UNNAMED",

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Moment;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 
+@Tag("slow")
 class FailoverTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(15);
 

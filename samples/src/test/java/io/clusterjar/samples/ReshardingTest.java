@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("once")
+@Tag("slow")
 class ReshardingTest {
     @Test
     void shouldLoseNothingAndTroubleNobodyWhenSlotsMoveUnderWrites() {

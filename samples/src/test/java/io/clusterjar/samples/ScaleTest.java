@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("once")
+@Tag("slow")
 class ScaleTest {
     @Test
     void shouldDoAsRedisFormulasPromiseWhenAClusterIsMeasured(@TempDir Path directory) throws IOException {

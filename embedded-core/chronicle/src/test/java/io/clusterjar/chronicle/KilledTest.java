@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 5, unit = TimeUnit.HOURS)
 @Tag("once")
+@Tag("slow")
 class KilledTest {
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.kills", 20);
     /** So many entries, and a new diary is begun: the thousandth round takes no longer than the first. */

@@ -16,6 +16,7 @@ import org.redisson.config.ReadMode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 class RedissonOnClusterTest
         implements LocksOfRedisson,
                 SynchronizersOfRedisson,

@@ -27,6 +27,7 @@ import org.redisson.config.ReadMode;
 @SuppressWarnings("try") // a fault ends with its block
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 class RedissonReplicasTest implements RedissonStage {
     private EmbeddedCluster cluster;
     private RedissonClient redisson;

@@ -62,6 +62,7 @@ import redis.clients.jedis.util.CompareCondition;
 
 /** All typed commands on data of Jedis, with text and with bytes. */
 @Tag("once")
+@Tag("slow")
 class JedisTypedCallsTest extends TypedCalls {
     private static final int MAX_ATTEMPTS = 3;
 

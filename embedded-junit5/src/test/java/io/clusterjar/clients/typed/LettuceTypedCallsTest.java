@@ -66,6 +66,7 @@ import org.junit.jupiter.api.Tag;
 
 /** All typed commands on data of Lettuce. */
 @Tag("once")
+@Tag("slow")
 class LettuceTypedCallsTest extends TypedCalls {
     @Override
     Map<Class<?>, String> interfaces() {

@@ -11,6 +11,7 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -23,6 +24,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 
 /** The same fail-over, with a client that somebody has set up by hand, and has told to look for new masters never. */
 @ShopTest
+@Tag("slow")
 class WithoutTopologyRefreshTest {
     private static final String KEY = Carts.key("alice");
 
