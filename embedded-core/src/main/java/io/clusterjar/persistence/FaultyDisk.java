@@ -63,6 +63,10 @@ public final class FaultyDisk implements Disk {
             }
         }
         open.clear();
+        Annex annex = disk.annex();
+        if (annex != null) {
+            annex.opener().close(); // Windows cannot delete the value store's files while they are mapped
+        }
         owner = new Owner() {};
     }
 

@@ -55,7 +55,7 @@ public interface Disks {
      */
     static Disks scratch(String name) {
         try {
-            return new Scratch(Files.createTempDirectory(name));
+            return new Scratch(Files.createTempDirectory(name.replaceAll("[^\\w.-]", "_")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

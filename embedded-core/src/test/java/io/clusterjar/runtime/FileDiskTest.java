@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileDiskTest {
@@ -28,6 +30,7 @@ class FileDiskTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldSayWhyADirectoryCannotBeHad() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
         assertThatThrownBy(() -> new FileDisk(file.resolve("node-1")))
@@ -55,6 +58,7 @@ class FileDiskTest {
 
     /** As {@code lost+found} in the root of a file system. */
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldPassOverAFolderThatIsClosedToIt() throws IOException {
         Path closed = Files.createDirectory(directory.resolve("lost+found"));
         Files.setPosixFilePermissions(closed, Set.of());
@@ -63,6 +67,21 @@ class FileDiskTest {
             disk.replace("appendonlydir/a", new byte[] {'a'});
             assertThat(disk.list()).containsExactly("appendonlydir/a");
         }
+    }
+
+    @Test
+    void shouldReportAnIoErrorWhenTheSystemForbidsAFileName() {
+        try (FileDisk disk = new FileDisk(directory)) {
+            disk.replace("temp-1.rdb", new byte[1]);
+            assertThatThrownBy(() -> disk.rename("temp-1.rdb", "dump\0.rdb")).isInstanceOf(UncheckedIOException.class);
+        }
+    }
+
+    @Test
+    void shouldCreateAScratchDirectoryWhenItsNameHasReservedCharacters() {
+        Disks.Scratch scratch = (Disks.Scratch) Disks.scratch("orders/eu: \"a\"?");
+        scratch.end();
+        assertThat(scratch.path().getFileName().toString()).startsWith("orders_eu___a__");
     }
 
     @Test

@@ -11,6 +11,8 @@ import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,8 @@ final class AofWriter {
     private @Nullable Runnable whenSynced;
     /** How many files before it are. */
     private int closing;
+    /** Earlier files that stay open until their background sync ends. */
+    private final List<Disk.Appender> retired = new ArrayList<>();
     /** Whether replies wait for that. */
     private boolean holding;
     /**
@@ -186,10 +190,12 @@ final class AofWriter {
     private void closeLater(Disk.Appender before) {
         int now = life;
         closing++;
+        retired.add(before);
         if (always) {
             hold();
         }
         before.syncLater(failure -> {
+            retired.remove(before);
             before.close();
             if (life == now) {
                 closing--;
@@ -250,6 +256,12 @@ final class AofWriter {
             holding = false;
             engine.timers().after(0, engine::releaseReplies); // not within the command that asks for this
         }
+    }
+
+    /** Closes earlier files without waiting for their sync, so that Windows can delete them. Follows {@link #close}. */
+    void closeRetired() {
+        retired.forEach(Disk.Appender::close);
+        retired.clear();
     }
 
     // ---- what is written

@@ -307,6 +307,7 @@ public final class AppendOnlyFile implements Feed {
     /** Forgets everything that was written, for a node that begins anew. */
     public void beginAnew() {
         close();
+        writer.closeRetired();
         files.removeAll();
         origin = null;
         lastFailed = false;

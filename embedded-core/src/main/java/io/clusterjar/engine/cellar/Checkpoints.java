@@ -81,6 +81,8 @@ public final class Checkpoints {
     private int image;
 
     private boolean writing;
+    /** The image last written in the background. It may still be open for its sync. */
+    private Disk.@Nullable Appender background;
     /** Where the next life looks for data that were saved. */
     private String savedName = "";
     /** Whether they were saved since an image was begun that is not in place yet. */
@@ -258,6 +260,7 @@ public final class Checkpoints {
             Disk.Appender written = file;
             int number = ++image;
             writing = true;
+            background = written;
             written.syncLater(failure -> {
                 written.close();
                 if (number == image) {
@@ -376,9 +379,8 @@ public final class Checkpoints {
         }
         stop();
         image++;
-        try (Disk.Appender file = write(values)) {
-            if (file != null) {
-                file.sync();
+        try {
+            if (writeAndSync(values)) {
                 disk.rename(TEMPORARY, IMAGE);
                 disk.delete(SAVED_SINCE);
                 values.keep();
@@ -392,11 +394,25 @@ public final class Checkpoints {
         cellar = null;
     }
 
+    /** Writes the temporary image and closes it, because Windows cannot rename an open file. False if no room. */
+    private boolean writeAndSync(ValueCellar values) {
+        try (Disk.Appender file = write(values)) {
+            if (file != null) {
+                file.sync();
+            }
+            return file != null;
+        }
+    }
+
     /** Stops; what is there is left as it is. */
     public void stop() {
         if (check != null) {
             check.cancel();
             check = null;
+        }
+        if (background != null) {
+            background.close(); // Windows could neither rename nor delete the temporary image otherwise
+            background = null;
         }
     }
 

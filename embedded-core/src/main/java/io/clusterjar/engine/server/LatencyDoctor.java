@@ -23,11 +23,11 @@ final class LatencyDoctor {
 
     private static final String ENABLE_SLOW_LOG =
             "- There are latency issues with potentially slow commands you are using. Try to enable the Slow Log "
-                    + "Redis feature using the command 'CONFIG SET slowlog-log-slower-than %d'. If the Slow log is "
+                    + "Redis feature using the command 'CONFIG SET slowlog-log-slower-than %s'. If the Slow log is "
                     + "disabled Redis is not able to log slow commands execution for you.\n";
     private static final String TUNE_SLOW_LOG =
             "- Your current Slow Log configuration only logs events that are slower than your configured "
-                    + "latency monitor threshold. Please use 'CONFIG SET slowlog-log-slower-than %d'.\n";
+                    + "latency monitor threshold. Please use 'CONFIG SET slowlog-log-slower-than %s'.\n";
     private static final String READ_SLOW_LOG =
             "- Check your Slow Log to understand what are the commands you are running which are too slow to "
                     + "execute. Please check https://redis.io/commands/slowlog for more information.\n";

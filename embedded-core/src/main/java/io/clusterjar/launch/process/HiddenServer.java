@@ -1,5 +1,6 @@
 package io.clusterjar.launch.process;
 
+import java.net.InetSocketAddress;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.config.ConfigFile;
 import io.clusterjar.config.ConfigKey;
@@ -30,6 +31,8 @@ final class HiddenServer {
     private static final int LAST_LINES = 5;
 
     private static final String LOG_FILE = "redis.log";
+    /** A literal, because the JVM's loopback address is ::1 under {@code java.net.preferIPv6Addresses}. */
+    private static final String HOST = "127.0.0.1";
 
     private final Processes processes;
     private final ServerConfig config;
@@ -106,8 +109,9 @@ final class HiddenServer {
 
     /** False when somebody else had one of its ports. */
     private boolean tryStart(Parameters more) throws IOException {
-        try (ServerSocket clients = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket peers = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        InetAddress host = new InetSocketAddress(HOST, 0).getAddress();
+        try (ServerSocket clients = new ServerSocket(0, 1, host);
+                ServerSocket peers = new ServerSocket(0, 1, host)) {
             clientPort = clients.getLocalPort();
             busPort = peers.getLocalPort();
         }
@@ -116,7 +120,7 @@ final class HiddenServer {
         ServerProcess started = ServerProcess.start(
                 directory, LOG_FILE, List.of(processes.binary().toString(), file.toString()));
         process = started;
-        Address at = new Address(InetAddress.getLoopbackAddress().getHostAddress(), clientPort);
+        Address at = new Address(HOST, clientPort);
         ServerTalk begun = new ServerTalk(at, config.password(), cluster, processes::traffic);
         talk = begun;
         long deadlineNs = System.nanoTime() + START_TIMEOUT_NS;
@@ -148,9 +152,9 @@ final class HiddenServer {
         List<String> users = config.users().stream().map(user -> "user " + user).toList();
         List<String> own = new ArrayList<>(List.of(
                 "port " + clientPort,
-                "bind 127.0.0.1",
+                "bind " + HOST,
                 "protected-mode no",
-                "dir \"" + Bytes.text(Bytes.utf8(directory.toString())) + "\"",
+                "dir \"" + Bytes.text(Bytes.utf8(directory.toString())).replaceAll("[\\\\\"]", "\\\\$0") + "\"",
                 "logfile \"\"",
                 "daemonize no"));
         own.addAll(more.lines(clientPort, busPort));
@@ -162,7 +166,9 @@ final class HiddenServer {
         if (!Files.exists(log)) {
             return "it has written no log";
         }
-        List<String> lines = Files.readAllLines(log, StandardCharsets.UTF_8);
+        List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
     }
 

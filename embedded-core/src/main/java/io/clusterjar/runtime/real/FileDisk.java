@@ -14,6 +14,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
@@ -313,9 +314,15 @@ public final class FileDisk implements Disk {
 
     private Path resolve(String name) {
         boolean shared = !sharer.isEmpty() && name.startsWith(UNFINISHED_PREFIX);
-        Path resolved = directory
-                .resolve(shared ? own(name.substring(UNFINISHED_PREFIX.length())) : name)
-                .normalize();
+        Path resolved;
+        try {
+            resolved = directory
+                    .resolve(shared ? own(name.substring(UNFINISHED_PREFIX.length())) : name)
+                    .normalize();
+        } catch (InvalidPathException e) {
+            // Windows forbids characters such as ':', and the POSIX locale forbids all that are not ASCII.
+            throw failed("opening", name, new IOException(e.getReason(), e));
+        }
         if (!resolved.startsWith(directory) && sharer.isEmpty() || resolved.equals(directory)) {
             throw new IllegalArgumentException("name=" + name + " leads out of the directory");
         }
