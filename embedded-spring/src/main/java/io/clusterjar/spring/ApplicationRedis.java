@@ -39,7 +39,12 @@ final class ApplicationRedis implements ApplicationContextInitializer<Configurab
             DeploymentBeans.inherit(context);
             return;
         }
-        RedisDeployment deployment = start(properties.bindOrCreate(PREFIX, ClusterjarProperties.class));
+        ClusterjarProperties wanted = properties.bindOrCreate(PREFIX, ClusterjarProperties.class);
+        if (AotPlaceholders.isBuildTime()) {
+            AotPlaceholders.register(context, wanted.masters() != null);
+            return;
+        }
+        RedisDeployment deployment = start(wanted);
         try {
             DeploymentBeans.introduce(deployment, () -> end(deployment), ClientDefaults.NONE, context);
         } catch (RuntimeException | Error e) {

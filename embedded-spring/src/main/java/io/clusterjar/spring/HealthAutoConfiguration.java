@@ -4,6 +4,7 @@ import io.clusterjar.RedisDeployment;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
@@ -13,6 +14,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnClass(HealthIndicator.class)
 class HealthAutoConfiguration {
     @Bean
+    @ConditionalOnEnabledHealthIndicator("embedded-redis")
     HealthIndicator embeddedRedisHealthIndicator(RedisDeployment embeddedRedis) {
         return new NodesHealth(embeddedRedis);
     }

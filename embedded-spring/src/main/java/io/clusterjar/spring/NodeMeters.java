@@ -36,12 +36,10 @@ final class NodeMeters implements MeterBinder {
     public void bindTo(MeterRegistry registry) {
         for (ClusterNode node : deployment.nodes()) {
             Tags tags = Tags.of("node", node.name());
+            CommandTotal calls = new CommandTotal("calls=");
+            CommandTotal micros = new CommandTotal("usec=");
             FunctionTimer.builder(
-                            PREFIX + "commands",
-                            node,
-                            it -> (long) sum(it, "calls="),
-                            it -> sum(it, "usec="),
-                            TimeUnit.MICROSECONDS)
+                            PREFIX + "commands", node, it -> (long) calls.read(it), micros::read, TimeUnit.MICROSECONDS)
                     .tags(tags)
                     .register(registry);
             gauge("keys", node, ClusterNode::keyCount, "keys", tags, registry);
@@ -91,11 +89,28 @@ final class NodeMeters implements MeterBinder {
                 .orElse(Double.NaN);
     }
 
+    /** A total that never decreases, even when its node is paused, is restarted or resets its statistics. */
+    private static final class CommandTotal {
+        private final String field;
+        private double lastSample;
+        private double total;
+
+        CommandTotal(String field) {
+            this.field = field;
+        }
+
+        synchronized double read(ClusterNode node) {
+            if (node.isRunning()) {
+                double sample = sum(node, field);
+                total += sample >= lastSample ? sample - lastSample : sample;
+                lastSample = sample;
+            }
+            return total;
+        }
+    }
+
     /** Over all commands, each of which has a line {@code cmdstat_get:calls=1,usec=25,...}. */
     private static double sum(ClusterNode node, String field) {
-        if (!node.isRunning()) {
-            return 0;
-        }
         return String.valueOf(node.execute("INFO", "commandstats"))
                 .lines()
                 .filter(line -> line.startsWith("cmdstat_"))

@@ -7,12 +7,15 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.RedisDeployment;
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -92,6 +95,40 @@ class ApplicationRedisTest {
             assertThat(health.health().getDetails()).containsEntry("node-1", "down");
             context.getBean(EmbeddedCluster.class).nodes().forEach(ClusterNode::crash);
             assertThat(health.health().getStatus().getCode()).isEqualTo("DOWN");
+        }
+    }
+
+    @Test
+    void shouldNotLowerTheCommandCountWhenANodeIsPausedOrRestarted() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
+            SimpleMeterRegistry registry = new SimpleMeterRegistry();
+            new NodeMeters(redis).bindTo(registry);
+            FunctionTimer commands = registry.get("clusterjar.commands").functionTimer();
+            ClusterNode node = redis.master();
+            for (int i = 0; i < 10; i++) {
+                node.execute("INCR", "a");
+            }
+            double before = commands.count();
+            assertThat(before).isGreaterThanOrEqualTo(10);
+
+            node.pause();
+            assertThat(commands.count()).isEqualTo(before);
+
+            node.resume();
+            node.restart();
+            node.execute("INCR", "a");
+            assertThat(commands.count()).isGreaterThan(before);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,,false", "true,false,false", "false,true,true"})
+    void shouldRegisterTheHealthIndicatorOnlyWhenItIsEnabled(String defaults, String own, boolean registered) {
+        try (ConfigurableApplicationContext context = run(
+                "clusterjar.enabled=true",
+                "management.health.defaults.enabled=" + defaults,
+                own == null ? "unrelated=1" : "management.health.embedded-redis.enabled=" + own)) {
+            assertThat(context.containsBean("embeddedRedisHealthIndicator")).isEqualTo(registered);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.clusterjar.launch.process;
 
-import java.net.InetSocketAddress;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.config.ConfigFile;
 import io.clusterjar.config.ConfigKey;
@@ -11,6 +10,7 @@ import io.clusterjar.protocol.Args;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

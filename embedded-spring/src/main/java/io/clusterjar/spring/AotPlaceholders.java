@@ -1,0 +1,60 @@
+package io.clusterjar.spring;
+
+import io.clusterjar.Await;
+import io.clusterjar.ClusterClock;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.Network;
+import java.util.List;
+import java.util.Map;
+import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.SpringProperties;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Replaces an application's deployment during {@code process-aot}. Spring evaluates conditions at build time, so it
+ * must see the bean types and address properties that exist at run time. No code is generated for the placeholders.
+ */
+final class AotPlaceholders {
+    private static final List<String> CONNECTION_DETAILS_TYPES = List.of(
+            "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
+            OlderConnectionDetailsBean.TYPE);
+
+    private AotPlaceholders() {}
+
+    /** Returns true while Spring processes the application at build time. */
+    static boolean isBuildTime() {
+        return SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING);
+    }
+
+    /** Declares the beans and properties that {@link DeploymentBeans#introduce} registers at run time. */
+    static void register(ConfigurableApplicationContext context, boolean cluster) {
+        BeanDefinitionRegistry beans = (BeanDefinitionRegistry) context.getBeanFactory();
+        declare(beans, DeploymentBeans.NAME, cluster ? EmbeddedCluster.class : EmbeddedRedis.class);
+        declare(beans, "embeddedRedisNetwork", Network.class);
+        declare(beans, "embeddedRedisClock", ClusterClock.class);
+        declare(beans, "embeddedRedisAwait", Await.class);
+        ClassLoader loader = AotPlaceholders.class.getClassLoader();
+        CONNECTION_DETAILS_TYPES.stream()
+                .filter(type -> ClassUtils.isPresent(type, loader))
+                .findFirst()
+                .ifPresent(type ->
+                        declare(beans, "embeddedRedisConnectionDetails", ClassUtils.resolveClassName(type, loader)));
+
+        Map<String, Object> address = cluster
+                ? Map.of(RedisProperties.PREFIX + "cluster.nodes", "127.0.0.1:0")
+                : Map.of(RedisProperties.PREFIX + "host", "127.0.0.1", RedisProperties.PREFIX + "port", 0);
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("clusterjar", address));
+    }
+
+    private static void declare(BeanDefinitionRegistry beans, String name, Class<?> type) {
+        RootBeanDefinition definition = new RootBeanDefinition(type);
+        definition.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
+        beans.registerBeanDefinition(name, definition);
+    }
+}
