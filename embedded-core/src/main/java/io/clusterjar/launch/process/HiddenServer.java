@@ -10,7 +10,6 @@ import io.clusterjar.protocol.Args;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -108,8 +107,9 @@ final class HiddenServer {
     }
 
     /** False when somebody else had one of its ports. */
+    @SuppressWarnings("AddressSelection") // a literal has exactly one address
     private boolean tryStart(Parameters more) throws IOException {
-        InetAddress host = new InetSocketAddress(HOST, 0).getAddress();
+        InetAddress host = InetAddress.getByName(HOST);
         try (ServerSocket clients = new ServerSocket(0, 1, host);
                 ServerSocket peers = new ServerSocket(0, 1, host)) {
             clientPort = clients.getLocalPort();
