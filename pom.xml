@@ -54,6 +54,8 @@
     <test.timeout.seconds>3600</test.timeout.seconds>
     <!-- What a tool that watches the tests adds to their JVM, such as -javaagent:.. -->
     <measured/>
+    <!-- The JVM flags that Chronicle Map needs, as listed in docs/edge.md. -->
+    <chronicle.flags>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.flags>
     <!-- JUnit tags that Surefire leaves out. The profile "slow" and -Dtest clear the list. -->
     <excludedGroups>slow</excludedGroups>
     <maven.compiler.release>17</maven.compiler.release>
@@ -363,7 +365,8 @@
   </build>
 
   <profiles>
-    <!-- Ends a test run with the number of skipped comparisons. Modules of a profile come last in the reactor. -->
+    <!-- Ends a test run with the compatibility checks and the number of skipped comparisons. Modules of a profile
+         come last in the reactor. -->
     <profile>
       <id>test-summary</id>
       <activation>
@@ -372,6 +375,7 @@
         </property>
       </activation>
       <modules>
+        <module>compatibility-tests</module>
         <module>embedded-core/test-summary</module>
       </modules>
     </profile>

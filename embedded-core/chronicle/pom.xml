@@ -18,8 +18,6 @@
   <properties>
     <module.name>io.clusterjar.chronicle</module.name>
     <chronicle-map.version>2026.1</chronicle-map.version>
-    <!-- What Chronicle Map needs of the JVM; docs/edge.md tells users. -->
-    <chronicle.flags>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.flags>
   </properties>
 
   <dependencies>

@@ -1,0 +1,150 @@
+package io.clusterjar.compatibility.data;
+
+import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.Fault;
+import io.clusterjar.LocalClient;
+import io.clusterjar.RedisDeployment;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Writes the fixtures of a release. Run it with that release's jars on the class path; see docs/compatibility.md. */
+final class FixtureWriter {
+    private static final String LIBRARY = """
+            #!lua name=greetings
+            redis.register_function('greet', function(keys, args) return 'hello ' .. args[1] end)
+            """;
+
+    private FixtureWriter() {}
+
+    /**
+     * Writes all fixtures. Each deployment runs in a child JVM, so that it can end without any cleanup.
+     *
+     * @param args the new directory of the fixtures; a child also gets a fixture's name and its data directory
+     */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        Path release = Path.of(args[0]);
+        if (args.length > 1) {
+            write(Fixture.valueOf(args[1]), Path.of(args[2]), release);
+            return;
+        }
+        Files.createDirectory(release);
+        for (Fixture fixture : Fixture.values()) {
+            Path data = Files.createTempDirectory("clusterjar-fixture");
+            List<String> command = new ArrayList<>();
+            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+            command.addAll(List.of("-cp", System.getProperty("java.class.path"), FixtureWriter.class.getName()));
+            command.addAll(List.of(release.toString(), fixture.name(), data.toString()));
+            if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
+                throw new IllegalStateException("Writing " + fixture + " failed");
+            }
+            moveToArchive(data, fixture.archive(release));
+        }
+    }
+
+    private static void write(Fixture fixture, Path data, Path release) throws IOException {
+        try (RedisDeployment deployment = fixture.start(data, 7000, 1)) {
+            switch (fixture) {
+                case CLUSTER_AOF -> fillCluster((EmbeddedCluster) deployment);
+                case STANDALONE_RDB -> fillStandalone((EmbeddedRedis) deployment);
+                case SENTINEL -> fillSentinel(deployment);
+                case CHRONICLE_STOPPED, CHRONICLE_KILLED -> fillChronicle((EmbeddedRedis) deployment);
+            }
+            deployment.await().replicated();
+            Files.writeString(fixture.contents(release), String.join("\n", Contents.of(deployment)) + "\n");
+            if (fixture == Fixture.CHRONICLE_KILLED) {
+                Runtime.getRuntime().halt(0);
+            }
+        }
+    }
+
+    /** Leaves an RDB base and an incremental file on each node, and slots and roles other than the initial ones. */
+    private static void fillCluster(EmbeddedCluster cluster) {
+        failOver(cluster);
+        try (LocalClient client = cluster.client()) {
+            cluster.masters().forEach(master -> master.execute("FUNCTION", "LOAD", LIBRARY));
+            Dataset.write(client, "base");
+            cluster.await().replicated();
+            cluster.nodes().forEach(node -> node.execute("BGREWRITEAOF"));
+            cluster.clock().advance(Duration.ofSeconds(2));
+            Dataset.write(client, "tail");
+            Dataset.modify(client, "base");
+        }
+    }
+
+    private static void fillStandalone(EmbeddedRedis redis) {
+        try (LocalClient client = redis.client()) {
+            client.execute("FUNCTION", "LOAD", LIBRARY);
+            client.execute("ACL", "SETUSER", "alice", "on", ">secret", "~cart:*", "&news", "+@read", "(%W~log:* +set)");
+            client.execute("ACL", "SETUSER", "bob", "off", "nopass", "+config|get");
+            client.execute("ACL", "SAVE");
+            Dataset.write(client, "base");
+            client.execute("SELECT", "9");
+            client.set("other-database", "value");
+            client.execute("SAVE");
+        }
+    }
+
+    private static void fillSentinel(RedisDeployment deployment) {
+        failOver(deployment);
+        try (LocalClient client = deployment.masters().get(0).client()) {
+            Dataset.write(client, "base");
+        }
+    }
+
+    private static void fillChronicle(EmbeddedRedis redis) {
+        try (LocalClient client = redis.client()) {
+            client.execute("FUNCTION", "LOAD", LIBRARY);
+            client.set(Fixture.MARKER_KEY, Fixture.MARKER_VALUE);
+            Dataset.write(client, "base");
+            client.execute("SELECT", "9");
+            client.set("padding", "x".repeat(Fixture.CHECKPOINT_BYTES));
+            client.execute("SELECT", "0");
+            redis.clock().advance(Duration.ofSeconds(5)); // The node writes a checkpoint.
+            Dataset.write(client, "tail");
+            Dataset.modify(client, "base");
+        }
+    }
+
+    private static void failOver(RedisDeployment deployment) {
+        ClusterNode master = deployment.node(0);
+        Fault crash = master.crash();
+        deployment.clock().advance(Duration.ofSeconds(20));
+        crash.close();
+        deployment.await().fastForward().until("the old master is a replica", () -> !master.isMaster());
+        deployment.await().fastForward().converged();
+    }
+
+    private static void moveToArchive(Path data, Path archive) throws IOException {
+        try (Stream<Path> walk = Files.walk(data);
+                ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+            for (Path file : walk.sorted(Comparator.reverseOrder()).toList()) {
+                if (Files.isRegularFile(file)) {
+                    byte[] bytes = Files.readAllBytes(file);
+                    if (new String(bytes, StandardCharsets.ISO_8859_1).contains("clusterjar-fixture")) {
+                        throw new IllegalStateException(file + " contains a path of this machine");
+                    }
+                    ZipEntry entry =
+                            new ZipEntry(data.relativize(file).toString().replace('\\', '/'));
+                    entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
+                    zip.putNextEntry(entry);
+                    zip.write(bytes);
+                }
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.clusterjar.compatibility.data;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.RedisDeployment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Directories that a release wrote still open, with all their contents. */
+class StoredDataTest {
+    /** As long as {@link Fixture#MARKER_VALUE}, so that offsets in the AOF stay valid. */
+    private static final String MARKER_IN_AOF = "loaded-from-entire-aof";
+
+    @TempDir
+    Path directory;
+
+    static List<Arguments> plainFixtures() throws IOException {
+        return inEveryRelease(Fixture.CLUSTER_AOF, Fixture.STANDALONE_RDB, Fixture.SENTINEL);
+    }
+
+    static List<Arguments> chronicleFixtures() throws IOException {
+        return inEveryRelease(Fixture.CHRONICLE_STOPPED, Fixture.CHRONICLE_KILLED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("plainFixtures")
+    void shouldHaveAllContentsWhenAReleaseWroteTheDirectory(Path release, Fixture fixture) throws IOException {
+        extract(fixture.archive(release));
+
+        assertOpensTwiceWith(fixture, Files.readAllLines(fixture.contents(release)));
+    }
+
+    /** A node silently replays the entire AOF if it cannot use its checkpoint. The altered marker would show that. */
+    @ParameterizedTest
+    @MethodSource("chronicleFixtures")
+    void shouldLoadTheCheckpointWhenAReleaseWroteIt(Path release, Fixture fixture) throws IOException {
+        extract(fixture.archive(release));
+        alterMarkerInAof();
+
+        assertOpensTwiceWith(fixture, Files.readAllLines(fixture.contents(release)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("chronicleFixtures")
+    void shouldLoadTheEntireAofWhenTheCheckpointIsMissing(Path release, Fixture fixture) throws IOException {
+        extract(fixture.archive(release));
+        alterMarkerInAof();
+        Files.delete(file("checkpoint"));
+
+        assertOpensTwiceWith(
+                fixture,
+                Files.readString(fixture.contents(release))
+                        .replace(Fixture.MARKER_VALUE, MARKER_IN_AOF)
+                        .lines()
+                        .toList());
+    }
+
+    /** The second start reads what the current code wrote over the files of the release. */
+    private void assertOpensTwiceWith(Fixture fixture, List<String> expected) {
+        for (int start = 1; start <= 2; start++) {
+            try (RedisDeployment deployment = fixture.start(directory, 7000 + 1000 * start, 1 + start)) {
+                deployment.clock().advance(Duration.ofSeconds(1));
+                assertThat(Contents.of(deployment)).as("start %d", start).containsExactlyElementsOf(expected);
+            }
+        }
+    }
+
+    private void alterMarkerInAof() throws IOException {
+        Path aof = file(".incr.aof");
+        String commands = Files.readString(aof, ISO_8859_1);
+        assertThat(commands.contains(Fixture.MARKER_VALUE))
+                .as("marker in %s", aof)
+                .isTrue();
+        Files.writeString(aof, commands.replace(Fixture.MARKER_VALUE, MARKER_IN_AOF), ISO_8859_1);
+    }
+
+    private Path file(String suffix) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private void extract(Path archive) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(archive))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path file = directory.resolve(entry.getName());
+                Files.createDirectories(file.getParent());
+                Files.copy(zip, file);
+            }
+        }
+    }
+
+    private static List<Arguments> inEveryRelease(Fixture... fixtures) throws IOException {
+        try (Stream<Path> releases = Files.list(Path.of("fixtures"))) {
+            return releases.filter(Files::isDirectory)
+                    .sorted()
+                    .flatMap(release -> Stream.of(fixtures).map(fixture -> Arguments.of(release, fixture)))
+                    .toList();
+        }
+    }
+}
