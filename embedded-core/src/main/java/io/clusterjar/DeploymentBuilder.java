@@ -62,6 +62,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
      * sense are refused at the start. {@code rename-command} gives a command another name for clients, as in
      * {@code config("rename-command", "CONFIG \"\"")}, which leaves it without one, as many a hosted Redis does.
      *
+     * <p>A value may be quoted as in {@code redis.conf}: {@code "\"\""} is the empty value. Other quotes in passwords are
+     * literal. Deprecated directives that Redis ignores, such as {@code lua-replicate-commands}, are ignored.
+     *
      * @throws IllegalArgumentException when there is no such parameter (the message names one that is near), or the
      *     value is not one that it takes (the message names the range), or it is said otherwise here: ports by
      *     {@link #port} and {@link #ports}, cluster mode by the class that is built
@@ -73,7 +76,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         if (instead != null) {
             throw new IllegalArgumentException(name + "=" + value + ": " + instead);
         }
-        config.set(name, value);
+        ConfigValues.apply(config, name, value);
         saidWhoMustShowCertificates |= name.equalsIgnoreCase(ConfigKey.TLS_AUTH_CLIENTS.configName());
         saidWhetherToLog |= name.equalsIgnoreCase(ConfigKey.APPENDONLY.configName());
         saidWhenToSave |= name.equalsIgnoreCase(ConfigKey.SAVE.configName());
@@ -103,8 +106,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     /** The password of every node, for clients and between nodes: {@code requirepass} and {@code masterauth}. */
     public B password(String password) {
         Objects.requireNonNull(password, "password");
-        config("requirepass", password);
-        return config("masterauth", password);
+        config.set("requirepass", password);
+        config.set("masterauth", password);
+        return self();
     }
 
     /**

@@ -30,7 +30,7 @@ public final class ConfigFile {
         StringBuilder rewritten = new StringBuilder(text.length() + 256);
         List<ConfigKey> written = new ArrayList<>();
         boolean signed = false;
-        for (String line : lines(text)) {
+        for (String line : ConfigSource.lines(text)) {
             String trimmed = line.strip();
             signed |= trimmed.equals(SIGNATURE);
             if (nameOf(trimmed).equalsIgnoreCase(ServerConfig.USER)) {
@@ -63,14 +63,6 @@ public final class ConfigFile {
             rewritten.append(user).append('\n');
         }
         return rewritten.toString();
-    }
-
-    private static List<String> lines(String text) {
-        List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
-        if (lines.get(lines.size() - 1).isEmpty()) {
-            lines.remove(lines.size() - 1);
-        }
-        return lines;
     }
 
     private static String nameOf(String line) {

@@ -6,11 +6,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Parameters by name. */
-final class ConfigNames {
+public final class ConfigNames {
     private static final Map<String, ConfigKey> BY_NAME = byName();
+
+    private static final Set<String> DEPRECATED =
+            Set.of("list-max-ziplist-entries", "list-max-ziplist-value", "lua-replicate-commands");
 
     private ConfigNames() {}
 
@@ -27,9 +31,14 @@ final class ConfigNames {
     }
 
     /** The parameter called {@code name}, in either case and by its older name too, or null. */
-    static @Nullable ConfigKey find(String name) {
+    public static @Nullable ConfigKey find(String name) {
         ConfigKey key = BY_NAME.get(name);
         return key != null ? key : BY_NAME.get(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns true for a directive of older versions that Redis ignores at startup. {@code CONFIG} does not know it. */
+    public static boolean isDeprecated(String name) {
+        return DEPRECATED.contains(name.toLowerCase(Locale.ROOT));
     }
 
     /** What to say of a name that no parameter has; with the name that it is most likely a slip of, if one is near. */

@@ -19,6 +19,8 @@ final class ConfigText {
 
     private static final String[] SHUTDOWN_WORDS = {"default", "save", "nosave", "now", "force"};
 
+    private static final int MAX_BIND_ADDRESSES = 16;
+
     private ConfigText() {}
 
     /** The number of a numeric parameter. */
@@ -58,7 +60,8 @@ final class ConfigText {
             case HOST_NAME -> hostName(text);
             case NODE_NAME -> nodeName(text);
             case PROC_TITLE -> procTitle(text);
-            case ADDRESSES, MASTER -> String.join(" ", words(text));
+            case ADDRESSES -> addresses(text);
+            case MASTER -> String.join(" ", words(text));
             default -> text;
         };
     }
@@ -228,6 +231,14 @@ final class ConfigText {
         }
     }
 
+    private static String addresses(String text) {
+        List<String> words = words(text);
+        if (words.size() > MAX_BIND_ADDRESSES) {
+            throw new ConfigRefused("Too many bind addresses specified.");
+        }
+        return String.join(" ", words);
+    }
+
     private static String save(String text) {
         List<String> words = words(text);
         if (words.size() == 1 && words.get(0).equals("\"\"")) {
@@ -310,7 +321,7 @@ final class ConfigText {
 
     private static String shutdown(String text) {
         int bits = 0;
-        for (String word : words(text)) {
+        for (String word : text.isBlank() ? List.of("") : words(text)) {
             bits |= 1 << choice(SHUTDOWN_WORDS, word);
         }
         if ((bits & 0b110) == 0b110) {
@@ -326,6 +337,9 @@ final class ConfigText {
     }
 
     private static String fileName(ConfigKey key, String text) {
+        if (text.isEmpty() && (key == ConfigKey.APPENDFILENAME || key == ConfigKey.APPENDDIRNAME)) {
+            throw new ConfigRefused(key.configName() + " can't be empty");
+        }
         if (text.indexOf('/') >= 0 || text.indexOf('\\') >= 0) {
             throw new ConfigRefused(key.configName() + " can't be a path, just a "
                     + (key == ConfigKey.APPENDDIRNAME ? "dirname" : "filename"));

@@ -15,7 +15,11 @@ public final class InlineWords {
      * @throws ProtocolError when a quote is not closed
      */
     public static List<String> of(String line) {
-        byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
+        return of(line.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the words of a line of bytes, as {@link #of(String)} does. */
+    public static List<String> of(byte[] bytes) {
         Args args = new Args();
         split(bytes, 0, bytes.length, args);
         List<String> words = new ArrayList<>(args.count());

@@ -7,6 +7,7 @@ import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Reply;
 import io.clusterjar.config.ConfigFile;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.engine.Load;
@@ -73,16 +74,18 @@ final class ConfigCommands {
     }
 
     private static CallOutcome rewrite(EngineCall call, ServerHost host, String path, boolean all) {
+        String failure = all ? "ERR CONFIG-REWRITE-FORCE-ALL failed: " : "ERR Rewriting config file: ";
         try {
-            String text = Bytes.text(Objects.requireNonNullElse(host.readFile(path), Bytes.EMPTY));
+            ConfigSource file = ConfigSource.decode(path, Objects.requireNonNullElse(host.readFile(path), Bytes.EMPTY));
             List<String> users = users(call);
             String rewritten = all
-                    ? ConfigFile.rewriteAll(call.config(), text, users)
-                    : ConfigFile.rewrite(call.config(), text, users);
-            host.writeFile(path, Bytes.latin1(rewritten));
+                    ? ConfigFile.rewriteAll(call.config(), file.text(), users)
+                    : ConfigFile.rewrite(call.config(), file.text(), users);
+            host.writeFile(path, file.encode(rewritten));
         } catch (UncheckedIOException e) {
-            throw new CommandError(
-                    (all ? "ERR CONFIG-REWRITE-FORCE-ALL failed: " : "ERR Rewriting config file: ") + Disk.reason(e));
+            throw new CommandError(failure + Disk.reason(e));
+        } catch (IllegalArgumentException e) {
+            throw new CommandError(failure + e.getMessage());
         }
         return call.reply().ok();
     }

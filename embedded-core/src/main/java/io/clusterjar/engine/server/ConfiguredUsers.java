@@ -4,6 +4,7 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.base.LazyLogger;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.acl.BadRule;
@@ -73,7 +74,7 @@ public final class ConfiguredUsers {
         }
         if (content != null) {
             StringBuilder errors = new StringBuilder();
-            users = read(file, Bytes.text(content), errors);
+            users = read(file, content, errors);
             if (errors.length() > 0) {
                 throw refused(file, errors + UNCHANGED);
             }
@@ -128,7 +129,7 @@ public final class ConfiguredUsers {
             throw new CommandError("ERR " + unread(file, MISSING));
         }
         StringBuilder errors = new StringBuilder();
-        Users loaded = read(file, Bytes.text(content), errors);
+        Users loaded = read(file, content, errors);
         if (errors.length() > 0) {
             throw new CommandError("ERR " + errors + UNCHANGED);
         }
@@ -211,11 +212,18 @@ public final class ConfiguredUsers {
     // ---- the file
 
     /** The users of a file: a line for each. What is wrong is added to {@code errors} in Redis' words. */
-    private Users read(String file, String text, StringBuilder errors) {
+    private Users read(String file, byte[] content, StringBuilder errors) {
         Users users = engine.access().users().empty();
+        List<String> lines;
+        try {
+            lines = ConfigSource.decode(file, content).lines();
+        } catch (IllegalArgumentException e) {
+            errors.append(e.getMessage()).append(". ");
+            return users;
+        }
         List<String> names = new ArrayList<>();
         int number = 0;
-        for (String line : text.split("\n", -1)) {
+        for (String line : lines) {
             number++;
             String place = file + ":" + number;
             List<String> words = List.of(line.strip().split(" "));
