@@ -13,8 +13,6 @@ final class WithoutEffect {
     private static final String PROCESS = "a node shares the process of the application, which looks after this itself";
     private static final String LOG = "a node logs to java.lang.System.Logger, which the application configures";
     private static final String SPEED = "only how fast a server of another make is";
-    private static final String MASTERS_MISTAKES =
-            "what its master tells a replica and cannot be done is passed over, as by default";
     private static final String DEFRAG = "asked for only with activedefrag, which is refused";
 
     /** What is wanted is not to be had: the reason is told when another value than the default is set. */
@@ -39,7 +37,6 @@ final class WithoutEffect {
                 ConfigKey.ACTIVEDEFRAG);
 
         ignore("the JVM has groups of its own for Diffie-Hellman", ConfigKey.TLS_DH_PARAMS_FILE);
-        ignore(MASTERS_MISTAKES, ConfigKey.PROPAGATION_ERROR_BEHAVIOR);
         ignore(
                 DEFRAG,
                 ConfigKey.ACTIVE_DEFRAG_IGNORE_BYTES,

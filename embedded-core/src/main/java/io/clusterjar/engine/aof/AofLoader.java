@@ -1,7 +1,6 @@
 package io.clusterjar.engine.aof;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.Load;
@@ -11,8 +10,6 @@ import io.clusterjar.persistence.CorruptRdb;
 import io.clusterjar.persistence.Disk;
 import io.clusterjar.persistence.RdbInfo;
 import io.clusterjar.persistence.Source;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * behind the last whole one, if {@code aof-load-truncated} allows it. Nothing else is changed.
  */
 final class AofLoader implements Load {
-    private static final Logger LOG = LazyLogger.of(AofLoader.class);
     private static final int MAGIC_BYTES = 5;
 
     private final Engine engine;
@@ -208,15 +204,14 @@ final class AofLoader implements Load {
             throw new CorruptAof("Fatal error: the truncated file is not the last file: " + path
                     + " ends in the midst of what begins at byte " + validBytes);
         }
-        LOG.log(
-                Level.WARNING,
-                "short read while loading the AOF file " + path + ": it is truncated at offset " + validBytes
-                        + ", and loaded anyway because aof-load-truncated is enabled");
+        engine.log().fault("!!! Warning: short read while loading the AOF file " + file.name() + "!!!");
+        engine.log().warning("!!! Truncating the AOF " + file.name() + " at offset " + validBytes + " !!!");
         try (Disk.Appender appender = files.disk().append(files.fileOf(file))) {
             totalBytes -= appender.lengthBytes() - validBytes;
             appender.truncate(validBytes);
             appender.sync();
         }
+        engine.log().fault("AOF " + file.name() + " loaded anyway because aof-load-truncated is enabled");
     }
 
     @Override

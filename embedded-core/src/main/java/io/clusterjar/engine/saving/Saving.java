@@ -37,6 +37,7 @@ public final class Saving implements Persistence {
     private static final long RETRY_AFTER_SECONDS = 5;
 
     private static final Logger LOG = LazyLogger.of(Saving.class);
+    private static final String WRITE_ERROR = "Write error while saving DB to the disk: ";
 
     private final Engine engine;
     private final Child child;
@@ -197,7 +198,7 @@ public final class Saving implements Persistence {
             saved.sync();
             saved.putInPlace();
         } catch (UncheckedIOException e) {
-            LOG.log(Level.WARNING, "saving failed: " + e.getMessage());
+            engine.log().warning(WRITE_ERROR + e.getMessage());
             if (saved != null) {
                 saved.discard();
             }
@@ -221,6 +222,7 @@ public final class Saving implements Persistence {
         scheduled = false;
         saves++;
         lastTrySeconds = steadySeconds();
+        engine.log().progress("Background saving started");
         background = new BackgroundSave(engine, child, config, disk, origin.get(), this::ended);
     }
 
@@ -236,8 +238,10 @@ public final class Saving implements Persistence {
         if (failure == null) {
             engine.stats().unsavedChanges = Math.max(0, engine.stats().unsavedChanges - ended.dirtyAtBegin());
             succeeded(ended.fileName());
+            engine.log().progress("Background saving terminated with success");
         } else {
-            LOG.log(Level.WARNING, "saving in the background failed: " + failure.getMessage());
+            engine.log().warning(WRITE_ERROR + failure.getMessage());
+            engine.log().fault("Background saving error");
             lastFailed |= asked;
             judgeWrites();
             if (!asked) {
@@ -247,6 +251,7 @@ public final class Saving implements Persistence {
     }
 
     private void succeeded(String file) {
+        engine.log().progress("DB saved on disk");
         noteSave();
         lastFailed = false;
         judgeWrites();
