@@ -58,9 +58,11 @@ final class Eviction {
         }
         full = false;
         if (!isOn() || engine.usedMemory().countedBytes() <= settings.maxMemoryBytes || !decides()) {
+            engine.stats.aboveMaxMemory(false, engine.monotonicMs());
             return true;
         }
         if (settings.evictionPolicy.equals("noeviction")) {
+            engine.stats.aboveMaxMemory(true, engine.monotonicMs());
             full = true;
             return false;
         }
@@ -69,6 +71,7 @@ final class Eviction {
         do {
             full = !evict();
         } while (!full && --left > 0 && engine.usedMemory().countedBytes() > settings.maxMemoryBytes);
+        engine.stats.aboveMaxMemory(full || left == 0, engine.monotonicMs());
         engine.dispatcher().took("eviction-cycle", engine.clock().monotonicNs() - beganNs);
         return !full;
     }

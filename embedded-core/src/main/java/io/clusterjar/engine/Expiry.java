@@ -103,6 +103,14 @@ public final class Expiry {
             budget = cycle(engine.database(nextDatabase), budget);
             nextDatabase = (nextDatabase + 1) % engine.databases().count();
         }
+        if (budget <= 0) {
+            engine.stats.expireCyclesCapped++;
+        }
+    }
+
+    /** Returns how many keys with a TTL the clients of this replica have written. */
+    public int replicaTrackedKeys() {
+        return own.expiringCount();
     }
 
     private int cycle(Database db, int budget) {

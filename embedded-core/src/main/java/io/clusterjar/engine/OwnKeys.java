@@ -43,6 +43,18 @@ final class OwnKeys implements KeyListener {
         return !changed.isEmpty() || !expiring.isEmpty();
     }
 
+    /** Returns how many of the keys have a TTL. Keys from earlier cycles are not looked up again. */
+    int expiringCount() {
+        int count = expiring.size();
+        for (KeyName name : changed) {
+            KeyEntry entry = engine.database(name.database()).find(name.key());
+            if (entry != null && entry.expireAtMs() != KeyEntry.NEVER && !expiring.contains(name)) {
+                count++;
+            }
+        }
+        return count;
+    }
+
     @Override
     public void changed(Database db, byte[] key) {
         Connection client = engine.running();

@@ -34,6 +34,8 @@ public final class Stats {
     public long keyspaceMisses;
     /** Keys removed because their time had come. */
     public long expiredKeys;
+    /** Expire cycles that stopped at their limit. */
+    public long expireCyclesCapped;
     /** Keys removed because memory was short. */
     public long evictedKeys;
     /** Clients closed because all of them together took too much memory. */
@@ -85,6 +87,8 @@ public final class Stats {
     private final long[] outputSamples = new long[SAMPLES];
     private final long[] turnSamples = new long[SAMPLES];
     private final long[] turnMicrosSamples = new long[SAMPLES];
+    private final long[] replInputSamples = new long[SAMPLES];
+    private final long[] replOutputSamples = new long[SAMPLES];
     private int sample;
     private long sampledAtMs;
     private long sampledOps;
@@ -92,6 +96,13 @@ public final class Stats {
     private long sampledTurnNanos;
     private long sampledInput;
     private long sampledOutput;
+    private long sampledReplInput;
+    private long sampledReplOutput;
+    private long busyNanosBeforeReset;
+    private boolean aboveMaxMemory;
+    private long aboveMaxMemorySinceMs;
+    /** The length of the periods above {@code maxmemory} that have ended. */
+    private long aboveMaxMemoryEndedMs;
 
     Stats() {}
 
@@ -121,6 +132,8 @@ public final class Stats {
             opsSamples[sample] = perSecond(commandsProcessed - sampledOps, elapsedMs);
             inputSamples[sample] = perSecond(netInputBytes + netReplInputBytes - sampledInput, elapsedMs);
             outputSamples[sample] = perSecond(netOutputBytes + netReplOutputBytes - sampledOutput, elapsedMs);
+            replInputSamples[sample] = perSecond(netReplInputBytes - sampledReplInput, elapsedMs);
+            replOutputSamples[sample] = perSecond(netReplOutputBytes - sampledReplOutput, elapsedMs);
             long lately = turns - sampledTurns;
             turnSamples[sample] = perSecond(lately, elapsedMs);
             turnMicrosSamples[sample] = lately == 0 ? 0 : (turnNanos - sampledTurnNanos) / 1000 / lately;
@@ -132,6 +145,8 @@ public final class Stats {
         sampledOps = commandsProcessed;
         sampledInput = netInputBytes + netReplInputBytes;
         sampledOutput = netOutputBytes + netReplOutputBytes;
+        sampledReplInput = netReplInputBytes;
+        sampledReplOutput = netReplOutputBytes;
     }
 
     private static long perSecond(long count, long elapsedMs) {
@@ -163,6 +178,40 @@ public final class Stats {
         return mean(outputSamples);
     }
 
+    /** Returns the recent rate of bytes from the master. */
+    public long replInputBytesPerSecond() {
+        return mean(replInputSamples);
+    }
+
+    /** Returns the recent rate of bytes to replicas. */
+    public long replOutputBytesPerSecond() {
+        return mean(replOutputSamples);
+    }
+
+    /** Returns the time spent on requests and expire cycles. {@link #reset()} keeps it. */
+    public long busyNanos() {
+        return busyNanosBeforeReset + turnNanos + expireCycleNanos;
+    }
+
+    /** Records whether the node is above {@code maxmemory} after an attempt to evict keys. */
+    void aboveMaxMemory(boolean above, long monotonicMs) {
+        if (above != aboveMaxMemory) {
+            aboveMaxMemoryEndedMs += currentAboveMaxMemoryMs(monotonicMs);
+            aboveMaxMemory = above;
+            aboveMaxMemorySinceMs = monotonicMs;
+        }
+    }
+
+    /** Returns for how long the node has been above {@code maxmemory}, or 0 if it is not. */
+    public long currentAboveMaxMemoryMs(long monotonicMs) {
+        return aboveMaxMemory ? monotonicMs - aboveMaxMemorySinceMs : 0;
+    }
+
+    /** Returns the total time above {@code maxmemory}. */
+    public long totalAboveMaxMemoryMs(long monotonicMs) {
+        return aboveMaxMemoryEndedMs + currentAboveMaxMemoryMs(monotonicMs);
+    }
+
     private static long mean(long[] samples) {
         long sum = 0;
         for (long value : samples) {
@@ -179,6 +228,10 @@ public final class Stats {
 
     /** Sets everything to zero: {@code CONFIG RESETSTAT}. */
     public void reset() {
+        busyNanosBeforeReset = busyNanos();
+        aboveMaxMemory = false;
+        aboveMaxMemoryEndedMs = 0;
+        expireCyclesCapped = 0;
         connectionsReceived = 0;
         rejectedConnections = 0;
         commandsProcessed = 0;
@@ -212,5 +265,7 @@ public final class Stats {
         sampledOps = 0;
         sampledInput = 0;
         sampledOutput = 0;
+        sampledReplInput = 0;
+        sampledReplOutput = 0;
     }
 }

@@ -63,7 +63,7 @@ final class DebugCommands {
             }
             case "log" -> {
                 if (count == 3) {
-                    host.log(args.text(2));
+                    call.engine().log().fault("DEBUG LOG: " + args.text(2));
                     return reply.ok();
                 }
             }

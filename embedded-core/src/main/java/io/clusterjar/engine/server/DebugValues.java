@@ -52,8 +52,21 @@ final class DebugValues {
         };
     }
 
+    /** Returns the key even if it has expired logically, as it may have on a replica. */
+    private static KeyEntry stored(EngineCall call) {
+        return require(call.db().find(call.args().copy(2)));
+    }
+
+    /** Looks the key up as {@code OBJECT} does: an expired key is deleted, and the access time does not change. */
     private static KeyEntry entry(EngineCall call) {
-        KeyEntry entry = call.peekEntry(2);
+        KeyEntry before = call.peekEntry(2);
+        int access = before == null ? 0 : before.access();
+        KeyEntry entry = require(call.readEntryUntold(2));
+        entry.access(access);
+        return entry;
+    }
+
+    private static KeyEntry require(@Nullable KeyEntry entry) {
         if (entry == null) {
             throw new CommandError("ERR no such key");
         }
@@ -62,7 +75,7 @@ final class DebugValues {
 
     /** As if the allocator gave just what was asked for, in eights. */
     private static CallOutcome lengths(EngineCall call) {
-        KeyEntry entry = entry(call);
+        KeyEntry entry = stored(call);
         if (!(entry.value() instanceof StringValue value) || value.encoding().equals("int")) {
             throw new CommandError("ERR Not an sds encoded string.");
         }
@@ -187,10 +200,7 @@ final class DebugValues {
     }
 
     static CallOutcome object(EngineCall call) {
-        KeyEntry entry = call.peekEntry(2);
-        if (entry == null) {
-            throw new CommandError("ERR no such key");
-        }
+        KeyEntry entry = stored(call);
         boolean compress = call.config().flag(ConfigKey.RDBCOMPRESSION);
         int lengthBytes = DumpPayload.encode(entry.value(), compress, bytes -> true).length - DUMP_FRAME_BYTES;
         long nowSeconds = call.nowMs() / 1000;
@@ -206,7 +216,7 @@ final class DebugValues {
         Reply reply = call.reply();
         reply.array(call.args().count() - 2);
         for (int i = 2; i < call.args().count(); i++) {
-            KeyEntry entry = call.peekEntry(i);
+            KeyEntry entry = call.db().find(call.args().copy(i));
             reply.status(entry == null ? Digest.nothing() : digest.of(entry));
         }
         return reply.done();

@@ -53,7 +53,7 @@ final class EngineInfo {
         sections.add(InfoSections.Name.PERSISTENCE, this::persistence);
         sections.add(InfoSections.Name.STATS, this::stats);
         sections.add(InfoSections.Name.REPLICATION, this::replication);
-        sections.add(InfoSections.Name.CPU, EngineInfo::cpu);
+        sections.add(InfoSections.Name.CPU, this::cpu);
         sections.add(InfoSections.Name.COMMANDSTATS, this::commandStats);
         sections.add(InfoSections.Name.ERRORSTATS, this::errorStats);
         sections.add(InfoSections.Name.LATENCYSTATS, this::latencyStats);
@@ -166,26 +166,26 @@ final class EngineInfo {
         out.add("total_connections_received", stats.connectionsReceived)
                 .add("total_commands_processed", stats.commandsProcessed)
                 .add("instantaneous_ops_per_sec", stats.opsPerSecond())
-                .add("total_net_input_bytes", stats.netInputBytes)
-                .add("total_net_output_bytes", stats.netOutputBytes)
+                .add("total_net_input_bytes", stats.netInputBytes + stats.netReplInputBytes)
+                .add("total_net_output_bytes", stats.netOutputBytes + stats.netReplOutputBytes)
                 .add("total_net_repl_input_bytes", stats.netReplInputBytes)
                 .add("total_net_repl_output_bytes", stats.netReplOutputBytes)
                 .add("instantaneous_input_kbps", stats.inputBytesPerSecond() / 1024.0)
                 .add("instantaneous_output_kbps", stats.outputBytesPerSecond() / 1024.0)
-                .add("instantaneous_input_repl_kbps", 0.0)
-                .add("instantaneous_output_repl_kbps", 0.0)
+                .add("instantaneous_input_repl_kbps", stats.replInputBytesPerSecond() / 1024.0)
+                .add("instantaneous_output_repl_kbps", stats.replOutputBytesPerSecond() / 1024.0)
                 .add("rejected_connections", stats.rejectedConnections)
                 .add("sync_full", stats.syncFull)
                 .add("sync_partial_ok", stats.syncPartialOk)
                 .add("sync_partial_err", stats.syncPartialErr)
                 .add("expired_keys", stats.expiredKeys)
                 .add("expired_stale_perc", engine.expiry().stalePercent())
-                .add("expired_time_cap_reached_count", 0)
+                .add("expired_time_cap_reached_count", stats.expireCyclesCapped)
                 .add("expire_cycle_cpu_milliseconds", stats.expireCycleNanos / 1_000_000)
                 .add("evicted_keys", stats.evictedKeys)
                 .add("evicted_clients", stats.evictedClients)
-                .add("total_eviction_exceeded_time", 0)
-                .add("current_eviction_exceeded_time", 0)
+                .add("total_eviction_exceeded_time", stats.totalAboveMaxMemoryMs(engine.monotonicMs()))
+                .add("current_eviction_exceeded_time", stats.currentAboveMaxMemoryMs(engine.monotonicMs()))
                 .add("keyspace_hits", stats.keyspaceHits)
                 .add("keyspace_misses", stats.keyspaceMisses)
                 .add("pubsub_channels", pubSub.channelCount())
@@ -194,7 +194,7 @@ final class EngineInfo {
                 .add("latest_fork_usec", stats.latestForkNanos / 1000)
                 .add("total_forks", stats.forks)
                 .add("migrate_cached_sockets", 0)
-                .add("slave_expires_tracked_keys", 0);
+                .add("slave_expires_tracked_keys", engine.expiry().replicaTrackedKeys());
         for (String name : new String[] {"hits", "misses", "key_hits", "key_misses"}) {
             out.add("active_defrag_" + name, 0);
         }
@@ -246,11 +246,16 @@ final class EngineInfo {
                 .add("repl_backlog_histlen", 0);
     }
 
-    private static void cpu(InfoText out) {
-        for (String name :
-                new String[] {"sys", "user", "sys_children", "user_children", "sys_main_thread", "user_main_thread"}) {
-            out.add("used_cpu_" + name, "0.000000");
-        }
+    /** Nodes share their process and threads, so the time that this node was busy is reported as user time. */
+    private void cpu(InfoText out) {
+        String none = "0.000000";
+        String busy = BigDecimal.valueOf(engine.stats().busyNanos() / 1000, 6).toPlainString();
+        out.add("used_cpu_sys", none)
+                .add("used_cpu_user", busy)
+                .add("used_cpu_sys_children", none)
+                .add("used_cpu_user_children", none)
+                .add("used_cpu_sys_main_thread", none)
+                .add("used_cpu_user_main_thread", busy);
     }
 
     private void commandStats(InfoText out) {

@@ -59,9 +59,6 @@ public interface ServerHost {
         throw new CommandError("ERR Debug option only available for cluster mode enabled setup!");
     }
 
-    /** {@code DEBUG LOG}. */
-    default void log(String text) {}
-
     /**
      * Whether the node is a process of its own, started with files that somebody has written: one that is missing is a
      * mistake then.

@@ -1,0 +1,41 @@
+package io.clusterjar.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.engine.server.EngineCommands;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Some debugging commands find a key that has expired logically but is still stored. */
+class ExpiredKeyInspectionTest {
+    private final EngineFixture world = new EngineFixture(List.of("enable-debug-command=yes"));
+    private final EngineFixture.Client client;
+
+    ExpiredKeyInspectionTest() {
+        new EngineCommands(world.engine());
+        client = world.client();
+        client.call("DEBUG SET-ACTIVE-EXPIRE 0");
+        client.call("SET k v PX 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DEBUG OBJECT k", "DEBUG SDSLEN k", "DEBUG DIGEST-VALUE k"})
+    void shouldFindKeyWhenItHasExpired(String command) {
+        String before = client.call(command);
+
+        world.advance(10);
+
+        assertThat(client.call(command)).isEqualTo(before).doesNotContain("ERR");
+        assertThat(world.engine().database(0).size()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DEBUG LISTPACK k", "DEBUG QUICKLIST k", "DEBUG HTSTATS-KEY k"})
+    void shouldDeleteKeyWhenItHasExpired(String command) {
+        world.advance(10);
+
+        assertThat(client.call(command)).contains("no such key");
+        assertThat(world.engine().database(0).size()).isZero();
+    }
+}
