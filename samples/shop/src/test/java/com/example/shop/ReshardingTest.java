@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Slots move to another master while customers shop. */
 @ShopTest
-@Tag("slow")
 class ReshardingTest {
     private static final List<String> CUSTOMERS = List.of("alice", "bob", "carol");
 
