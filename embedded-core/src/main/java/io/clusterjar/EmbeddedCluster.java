@@ -5,6 +5,7 @@ import io.clusterjar.launch.Launcher;
 import io.clusterjar.launch.Member;
 import io.clusterjar.net.Address;
 import io.clusterjar.node.NodeFacts;
+import io.clusterjar.node.NodeInside;
 import io.clusterjar.slot.SlotSet;
 import io.clusterjar.slot.Slots;
 import java.util.ArrayList;
@@ -307,6 +308,26 @@ public final class EmbeddedCluster extends RedisDeployment {
         return agreed()
                 && replicated()
                 && nodes().stream().allMatch(node -> node.isMaster() || node.replicationOffset() > 0);
+    }
+
+    /** Also spreads role changes, such as that of a replaced master which a reopened directory has brought back. */
+    @Override
+    void announce() {
+        if (!isReal() && !launcher().isReplayable() && !query(this::agreeOnRoles)) {
+            Behind.run(launcher()::announce);
+            if (network().faults().isEmpty() && !clock().isFrozen()) {
+                await().standing("all nodes agree on roles", this::agreeOnRoles);
+            }
+        }
+        super.announce();
+    }
+
+    private boolean agreeOnRoles() {
+        List<NodeInside> running = nodes().stream()
+                .filter(ClusterNode::isRunning)
+                .map(node -> node.member().node().inside())
+                .toList();
+        return running.stream().allMatch(node -> running.stream().allMatch(node::knowsRoleOf));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -139,6 +140,21 @@ class LinkAccessTest {
                     .isInstanceOf(StartFailedException.class)
                     .hasMessageContainingAll("cannot replicate from node-1", reply, "masteruser");
         }
+    }
+
+    @Test
+    void shouldAcceptSyncWithoutPsyncOnlyWhenStandalone() {
+        Map<String, String> syncOnly =
+                Map.of("user", "copier on >one +ping +sync +replconf", "masteruser", "copier", "masterauth", "one");
+        try (EmbeddedRedis redis =
+                EmbeddedRedis.builder().replicas(1).config(syncOnly).startStepped(1)) {
+            assertThat(redis.node(1).isLinkedTo(redis.master())).isTrue();
+        }
+        assertThatThrownBy(() -> EmbeddedCluster.builder()
+                        .replicasPerMaster(1)
+                        .config(syncOnly)
+                        .startStepped(1))
+                .hasMessageContainingAll("NOPERM", "'psync'");
     }
 
     @Test

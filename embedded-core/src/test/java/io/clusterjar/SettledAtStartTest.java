@@ -25,6 +25,9 @@ class SettledAtStartTest {
         CLUSTER_NAMES(() -> named(cluster())),
         CLUSTER_IP(() -> cluster().config("bind", TWO_HOSTS).config("cluster-announce-ip", "127.0.0.2")),
         CLUSTER_IP_SOURCE(() -> cluster().config("bind", "127.0.0.2 127.0.0.1")),
+        CLUSTER_PORTS(() -> EmbeddedCluster.builder()
+                .config("cluster-announce-port", "7777")
+                .config("cluster-announce-tls-port", "7778")),
         STANDALONE(() -> EmbeddedRedis.builder()
                 .replicas(2)
                 .minReplicasToWrite(1)
@@ -79,10 +82,14 @@ class SettledAtStartTest {
             if (deployment instanceof EmbeddedCluster cluster) {
                 ClusterNode added = cluster.addMaster();
                 assertSettled(cluster, "addMaster");
-                cluster.addReplica(added);
-                assertSettled(cluster, "addReplica of a master without slots");
-                cluster.addReplica(cluster.node(0));
-                assertSettled(cluster, "addReplica");
+                if (setup != Setup.CLUSTER_PORTS) { // no replica can stay in sync through a port where nothing listens
+                    cluster.addReplica(added);
+                    assertSettled(cluster, "addReplica of a master without slots");
+                    cluster.addReplica(cluster.node(0));
+                    assertSettled(cluster, "addReplica");
+                }
+                cluster.removeNode(added);
+                assertSettled(cluster, "removeNode");
             }
             deployment.reset();
             assertSettled(deployment, "reset");
@@ -95,6 +102,25 @@ class SettledAtStartTest {
         DeploymentSpec spec = setup.builder.get().directory(directory).spec();
         spec.start().close();
         try (RedisDeployment deployment = spec.start()) {
+            assertSettled(deployment, "reopening");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CLUSTER", "SENTINEL_HIDDEN_REPLICAS"})
+    void shouldReportTheFinalTopologyWhenClosedRightAfterAFailover(Setup setup, @TempDir Path directory) {
+        DeploymentSpec spec = setup.builder.get().directory(directory).spec();
+        try (RedisDeployment deployment = spec.start()) {
+            ClusterNode replica = deployment.replicasOf(deployment.node(0)).get(0);
+            deployment.node(0).crash();
+            deployment
+                    .await()
+                    .fastForward()
+                    .masterOf(setup == Setup.CLUSTER ? "b" : "mymaster")
+                    .is(replica);
+        }
+        try (RedisDeployment deployment = spec.start()) {
+            assertThat(deployment.node(0).isMaster()).isFalse();
             assertSettled(deployment, "reopening");
         }
     }

@@ -35,7 +35,10 @@ public record ClusterShape(int masters, int replicasPerMaster, boolean joined) i
             return;
         }
         ClusterPlan plan = new ClusterPlan(
-                members.stream().map(member -> member.node().planMember()).toList(), masters);
+                members.stream()
+                        .map(member -> member.node().planMember(replicasPerMaster > 0))
+                        .toList(),
+                masters);
         for (int i = 0; i < members.size(); i++) {
             members.get(i).node().adopt(plan, i);
         }
@@ -58,10 +61,12 @@ public record ClusterShape(int masters, int replicasPerMaster, boolean joined) i
         }
         Arrival.join(
                 newcomer.node().cluster(),
-                newcomer.node().planMember(),
+                newcomer.node().planMember(false),
                 nodes.stream().map(RedisNode::cluster).toList(),
-                nodes.stream().map(RedisNode::planMember).toList(),
-                master == null ? null : master.node().planMember());
+                nodes.stream()
+                        .map(node -> node.planMember(master != null && node == master.node()))
+                        .toList(),
+                master == null ? null : master.node().planMember(true));
         if (master != null) {
             master.node().expectReplica();
         }
@@ -113,9 +118,12 @@ public record ClusterShape(int masters, int replicasPerMaster, boolean joined) i
     /** Nodes that have a nodes.conf go on with it. */
     @Override
     public boolean formAgain(List<Member> members, DeploymentRecord before) {
+        boolean hasReplicas = members.stream().anyMatch(member -> !member.node().isMaster());
         Reunion reunion = new Reunion(
                 members.stream().map(member -> member.node().cluster()).toList(),
-                members.stream().map(member -> member.node().planMember()).toList());
+                members.stream()
+                        .map(member -> member.node().planMember(hasReplicas))
+                        .toList());
         int remembered = reunion.remembered();
         if (remembered == 0) {
             form(members);

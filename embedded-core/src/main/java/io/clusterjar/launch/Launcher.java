@@ -291,9 +291,14 @@ public final class Launcher implements AutoCloseable {
         return added[0];
     }
 
-    /** Keeps the packet timing that stored replay lines depend on: links to an added node open at the next cron run. */
+    /** Keeps the packet timing that stored replay lines depend on: changes of membership spread by gossip only. */
     public void keepReplayable() {
         replayable = true;
+    }
+
+    /** Returns true after {@link #keepReplayable}. */
+    public boolean isReplayable() {
+        return replayable;
     }
 
     /** Ends a node in order and for good: the others forget it, and its files are gone. */

@@ -65,7 +65,7 @@ public final class LinkAccess {
         DryRun link = master.node().inside().dryRun();
         String error = link.login(masterLogin(replica.node().inside().config()));
         if (error == null) {
-            error = handshakeError(link);
+            error = handshakeError(link, replica.place().config().flag(ConfigKey.CLUSTER_ENABLED));
         }
         if (error != null) {
             throw rejected(replica.name() + " cannot replicate from " + master.name(), error, REPLICA_ADVICE);
@@ -81,14 +81,17 @@ public final class LinkAccess {
         return user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password);
     }
 
-    /** A replica tolerates NOAUTH and NOPERM for its PING, and falls back to SYNC if PSYNC fails. */
-    private static @Nullable String handshakeError(DryRun link) {
+    /**
+     * A replica tolerates NOAUTH and NOPERM for its PING, and falls back to SYNC if PSYNC fails. SYNC is not enough in a
+     * cluster, which hides replicas without an offset from its clients.
+     */
+    private static @Nullable String handshakeError(DryRun link, boolean inCluster) {
         String ping = link.refusal("PING");
         if (ping != null && ping.startsWith("ERR")) {
             return ping;
         }
         String psync = link.refusal("PSYNC", "?", "-1");
-        return psync != null && link.refusal("SYNC") != null ? psync : null;
+        return inCluster || link.refusal("SYNC") != null ? psync : null;
     }
 
     private static void verifySentinel(Member sentinel, List<Member> members) {

@@ -7,6 +7,7 @@ import io.clusterjar.node.ClientDoors;
 import io.clusterjar.sentinel.SentinelServer;
 import io.clusterjar.sentinel.brain.InstanceAddress;
 import io.clusterjar.sentinel.brain.MonitoredMaster;
+import io.clusterjar.sentinel.brain.SentinelBrain;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -78,14 +79,14 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
             members.get(i)
                     .follow(i < names.size() ? null : masters.get(groupOf(i)).address());
         }
-        watch(members, masters);
+        watch(members, masters, List.of());
     }
 
     /**
      * The sentinels know each other and all nodes, as if they had met long ago. One that loses its file later knows what
      * an operator would have told it: the first masters.
      */
-    private void watch(List<Member> members, List<Member> masters) {
+    private void watch(List<Member> members, List<Member> masters, List<String> epochs) {
         List<Member> sentinels = members.subList(nodes(), members.size());
         List<String> plain = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
@@ -93,7 +94,9 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
         }
         for (Member member : sentinels) {
             SentinelServer sentinel = member.sentinel();
-            sentinel.adopt(known(members, masters, sentinel), options);
+            List<String> lines = known(members, masters, sentinel);
+            lines.addAll(epochs);
+            sentinel.adopt(lines, options);
             member.tellNew(resident -> {
                 if (resident instanceof SentinelServer reborn && !reborn.remembers()) {
                     reborn.adopt(plain, options);
@@ -175,8 +178,27 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
                 member.follow(member == leader ? null : leader.address());
             }
         }
-        watch(members, masters);
+        watch(members, masters, newestEpochs(members));
         return true;
+    }
+
+    /** Returns configuration lines with the highest epochs, because a sentinel may have missed the last failover. */
+    private List<String> newestEpochs(List<Member> members) {
+        List<SentinelBrain> brains = members.subList(nodes(), members.size()).stream()
+                .map(member -> member.sentinel().brain())
+                .toList();
+        List<String> lines = new ArrayList<>();
+        lines.add("current-epoch "
+                + brains.stream().mapToLong(SentinelBrain::currentEpoch).max().orElse(0));
+        for (String name : names) {
+            long epoch = 0;
+            for (SentinelBrain brain : brains) {
+                MonitoredMaster master = brain.master(name);
+                epoch = Math.max(epoch, master == null ? 0 : master.configEpoch());
+            }
+            lines.add("config-epoch " + name + " " + epoch);
+        }
+        return lines;
     }
 
     /**

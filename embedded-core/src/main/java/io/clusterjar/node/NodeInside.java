@@ -74,6 +74,20 @@ public final class NodeInside {
         return cluster != null && cluster.state().lookup(id) != null;
     }
 
+    /** Returns true unless this node knows {@code other} in another role, or with another master, than it has. */
+    public boolean knowsRoleOf(NodeInside other) {
+        if (cluster == null || other.cluster == null) {
+            return true;
+        }
+        KnownNode actual = other.cluster.state().myself();
+        KnownNode known = cluster.state().lookup(actual.id());
+        KnownNode master = actual.master();
+        if (known == null || known.isReplica() != actual.isReplica()) {
+            return known == null;
+        }
+        return master == null || known.master() == cluster.state().lookup(master.id());
+    }
+
     /** The slots that it imports or exports. */
     public SlotSet openSlots() {
         return cluster == null ? new SlotSet() : cluster.state().openSlots();

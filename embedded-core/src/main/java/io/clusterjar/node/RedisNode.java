@@ -353,15 +353,21 @@ public final class RedisNode implements RedisResident {
         replication.pingAtFirst();
     }
 
-    /** What a new cluster must know of it. */
-    public ClusterPlan.Member planMember() {
+    /**
+     * Describes this node to the other nodes of a cluster that is being formed or extended.
+     *
+     * @param hasReplicas true if replicas must connect to it now, which they may be unable to do at an announced port
+     */
+    public ClusterPlan.Member planMember(boolean hasReplicas) {
         ClusterAgent agent = cluster();
+        int port = hasReplicas ? 0 : config.integer(ConfigKey.CLUSTER_ANNOUNCE_PORT);
+        int tlsPort = hasReplicas ? 0 : config.integer(ConfigKey.CLUSTER_ANNOUNCE_TLS_PORT);
         String host = ClientDoors.hostForPeers(config, address(), config.text(ConfigKey.CLUSTER_ANNOUNCE_IP));
         return new ClusterPlan.Member(
                 new Identity(agent.id(), host),
                 agent.shardId(),
-                new Address(host, config.integer(ConfigKey.PORT)),
-                config.integer(ConfigKey.TLS_PORT),
+                new Address(host, port != 0 ? port : config.integer(ConfigKey.PORT)),
+                tlsPort != 0 ? tlsPort : config.integer(ConfigKey.TLS_PORT),
                 agent.busAddress().port(),
                 new Announcement(
                         config.text(ConfigKey.CLUSTER_ANNOUNCE_HOSTNAME),

@@ -1,5 +1,6 @@
 package io.clusterjar.assertj;
 
+import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.NodeState;
@@ -135,7 +136,7 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
     private boolean has(String key) {
         isRunning();
         try {
-            return Long.valueOf(1).equals(actual.execute("EXISTS", key));
+            return Long.valueOf(1).equals(Backstage.administer(actual, "EXISTS", key));
         } catch (RedisErrorException e) {
             if (!NOT_SERVED.contains(e.code())) {
                 throw e;
@@ -149,7 +150,8 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
         String itself = key.replaceAll("[\\\\*?\\[\\]]", "\\\\$0");
         String cursor = "0";
         do {
-            if (!(actual.execute("SCAN", cursor, "MATCH", itself, "COUNT", "10000") instanceof List<?> page)) {
+            if (!(Backstage.administer(actual, "SCAN", cursor, "MATCH", itself, "COUNT", "10000")
+                    instanceof List<?> page)) {
                 throw new IllegalStateException(actual + " answers SCAN with no list");
             }
             if (page.get(1) instanceof List<?> found && !found.isEmpty()) {

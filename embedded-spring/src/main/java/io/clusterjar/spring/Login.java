@@ -1,5 +1,6 @@
 package io.clusterjar.spring;
 
+import io.clusterjar.Backstage;
 import io.clusterjar.RedisDeployment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -19,7 +20,9 @@ record Login(@Nullable String user, String password) {
      */
     static Login of(RedisDeployment deployment, ConfigurableEnvironment environment) {
         String user = RedisProperties.told(environment, "username");
-        return user.isEmpty() || user.equals(FIRST_USER) || deployment.node(0).execute("ACL", "GETUSER", user) == null
+        return user.isEmpty()
+                        || user.equals(FIRST_USER)
+                        || Backstage.administer(deployment.node(0), "ACL", "GETUSER", user) == null
                 ? new Login(null, deployment.password())
                 : new Login(user, RedisProperties.told(environment, "password"));
     }
