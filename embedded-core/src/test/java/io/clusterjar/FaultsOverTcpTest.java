@@ -18,6 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -155,6 +157,7 @@ class FaultsOverTcpTest {
 
     @ParameterizedTest
     @EnumSource(CrashMode.class)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows refuses connections to a full backlog")
     void shouldComeBackWhereAViewExpectsItWhenTheViewWasMadeMeanwhile(CrashMode mode) {
         master.crash(mode);
         ClientView late = cluster.clientView("late");

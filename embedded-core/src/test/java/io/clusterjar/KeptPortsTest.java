@@ -13,9 +13,12 @@ import java.net.Socket;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "other systems may leave the port free")
 class KeptPortsTest {
     private enum End {
         CRASH(ClusterNode::crash),

@@ -11,9 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("once")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
 class KeysAtTheEndTest {
     /** A node with keys that nobody closes. */
     static final class Serving {

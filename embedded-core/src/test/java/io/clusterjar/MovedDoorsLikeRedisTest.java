@@ -11,12 +11,15 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * {@code CONFIG SET port} and {@code bind} move a node's doors, or refuse and leave everything as it was: as real
  * servers do.
  */
 @BesideRedis
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs 127.0.0.2")
 class MovedDoorsLikeRedisTest {
     private static final String[] STEPS = {
         "CONFIG SET hz 23 port TAKEN",

@@ -95,9 +95,9 @@ public final class ClientEviction {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < BUCKETS; i++) {
             long from = i == 0 ? 0 : 1L << i - 1 + FIRST_BUCKET_BITS;
-            String to = i == BUCKETS - 1 ? "+            : " : " - %10d: ".formatted((1L << i + FIRST_BUCKET_BITS) - 1);
-            text.append("bucket %10d".formatted(from)).append(to);
-            text.append("tot-mem: %10d, clients: %d".formatted(bytes[i], clients[i]))
+            String to = i == BUCKETS - 1 ? "+            : " : " - %10s: ".formatted((1L << i + FIRST_BUCKET_BITS) - 1);
+            text.append("bucket %10s".formatted(from)).append(to);
+            text.append("tot-mem: %10s, clients: %s".formatted(bytes[i], clients[i]))
                     .append('\n');
         }
         return text.toString();

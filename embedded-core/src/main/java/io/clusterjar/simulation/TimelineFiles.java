@@ -18,6 +18,11 @@ final class TimelineFiles {
 
     /** Who ran a simulation. */
     record Place(String type, String method) {
+        /** Replaces characters that Windows forbids in file names. Constructors and Kotlin functions have them. */
+        Place {
+            method = method.replaceAll("[<>:\"/\\\\|?*]", "_");
+        }
+
         /** The method that called into {@link Simulation}. */
         static Place ofCaller() {
             return StackWalker.getInstance()

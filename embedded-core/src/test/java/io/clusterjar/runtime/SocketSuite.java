@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** What clients over real sockets see of a live world. */
 abstract class SocketSuite extends WorldSuite {
@@ -175,6 +177,7 @@ abstract class SocketSuite extends WorldSuite {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows refuses connections to a full backlog")
     void shouldLeaveSocketsAloneInABlackHole() throws Exception {
         Address at = echo(b);
         try (Socket client = open(at)) {
@@ -309,6 +312,7 @@ abstract class SocketSuite extends WorldSuite {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows refuses connections to a full backlog")
     void shouldBeSilentWithoutPowerAndResetOrServeWhenHostedAgain() throws Exception {
         Address at = echo(b);
         try (Socket client = open(at)) {

@@ -24,10 +24,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts of operators are called in a fail-over as by a real sentinel: with what, and again when they fail. */
 @Tag("once")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class SentinelScriptsLikeRedisTest {
     private static final long TIMEOUT_MS = 60_000;
     private static final long PAUSE_MS = 20;

@@ -22,6 +22,7 @@ import java.util.Optional;
 final class Daemon {
     private static final String MARK = "CLUSTERJAR_DAEMON";
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
+    private static final File NULL_DEVICE = new File("/dev/null");
     private static final String SESSION_LEADER = "/usr/bin/setsid";
     /** The last byte that the process in the background writes, when all is well. */
     private static final int SERVES = 6;
@@ -51,8 +52,8 @@ final class Daemon {
         command.addAll(own);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put(MARK, "yes");
-        if (typed.length == 0) {
-            builder.redirectInput(new File("/dev/null"));
+        if (typed.length == 0 && NULL_DEVICE.exists()) {
+            builder.redirectInput(NULL_DEVICE);
         }
         Process process = builder.start();
         try (OutputStream in = process.getOutputStream()) {

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
@@ -31,6 +33,7 @@ class ServerProcessTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
     void shouldSaveAtSigtermAndGoOnWithWhatItSaved() throws Exception {
         int port = port();
         write("port " + port, "pidfile redis.pid", "save 3600 1", "loglevel notice");
@@ -68,6 +71,7 @@ class ServerProcessTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
     void shouldSayWhyItLivesOnWhenItCannotSaveAtSigterm() throws Exception {
         int port = port();
         write("port " + port, "save 3600 1");
@@ -221,6 +225,7 @@ class ServerProcessTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
     void shouldLeaveAProcessThatServesWhenDaemonized() throws Exception {
         int port = port();
         write("port " + port, "daemonize yes", "pidfile daemon.pid", "logfile redis.log");
@@ -240,6 +245,7 @@ class ServerProcessTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
     void shouldHandWhatWasTypedToTheProcessInTheBackground() throws Exception {
         int port = port();
         try (ServerProcess first = ServerProcess.start(

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -37,6 +39,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 /** Clusters of daemons, as Redis' own instructions make them, with this server in place of {@code redis-server}. */
 @Tag("once")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
 class TutorialTest {
     private static final String CONFIGURATION = """
             port %d
