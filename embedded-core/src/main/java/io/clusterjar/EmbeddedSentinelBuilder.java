@@ -177,14 +177,16 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         if (instead != null) {
             throw new IllegalArgumentException(name + "=" + value + ": use " + instead);
         }
-        check(option, value);
+        boolean credential = option.endsWith("-user") || option.endsWith("-pass");
+        String unquoted = credential ? value : ConfigValues.unquote(option, value);
+        check(option, unquoted);
         if (OF_MASTERS.contains(option)
                 || OF_SENTINELS.contains(option)
                 || option.equals(AUTH_USER)
                 || option.equals(AUTH_PASS)) {
-            options.put(option, value);
+            options.put(option, unquoted);
         } else {
-            sentinelConfig.set(name, value);
+            ConfigValues.apply(sentinelConfig, name, value);
         }
         return this;
     }

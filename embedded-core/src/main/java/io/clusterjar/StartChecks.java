@@ -1,8 +1,8 @@
 package io.clusterjar;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.base.LazyLogger;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.launch.HostFiles;
 import io.clusterjar.launch.LaunchSpec;
@@ -37,7 +37,9 @@ final class StartChecks {
         Place first = launch.places().get(0);
         if (hasReplicas && first.config().text(ConfigKey.MASTERAUTH).isEmpty()) {
             byte[] aclFile = files.readAclFile(first);
-            if (aclFile != null && Bytes.text(aclFile).lines().anyMatch(StartChecks::restrictsDefaultUser)) {
+            if (aclFile != null
+                    && ConfigSource.decode(first.config().text(ConfigKey.ACLFILE), aclFile).lines().stream()
+                            .anyMatch(StartChecks::restrictsDefaultUser)) {
                 throw new IllegalArgumentException("aclfile=" + first.config().text(ConfigKey.ACLFILE)
                         + " requires authentication, but masterauth is empty, so replicas cannot connect."
                         + " Set masterauth, and masteruser for a user other than default");

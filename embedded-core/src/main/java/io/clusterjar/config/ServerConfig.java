@@ -5,6 +5,7 @@ import io.clusterjar.base.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -48,6 +49,10 @@ public final class ServerConfig {
     private List<String> users = List.of();
     private List<Renaming> renamed = List.of();
     private @Nullable String filePath;
+    private @Nullable WorkingDirectory workingDirectory;
+    /** The bytes of values that were not UTF-8, so that {@code CONFIG GET} and {@code CONFIG REWRITE} return them. */
+    private Map<ConfigKey, String> latin1Values = Map.of();
+
     private @Nullable Flaw flaw;
     /** Whether parameters are taken that nothing here acts on. */
     private boolean tolerant;
@@ -65,6 +70,8 @@ public final class ServerConfig {
         users = other.users;
         renamed = other.renamed;
         filePath = other.filePath;
+        workingDirectory = other.workingDirectory;
+        latin1Values = other.latin1Values;
         flaw = other.flaw;
         tolerant = other.tolerant;
     }
@@ -184,7 +191,13 @@ public final class ServerConfig {
 
     /** The same with a char for each byte that is in the file. */
     String inFile(ConfigKey key) {
-        return SAID_BY_CLIENTS.contains(key) ? text(key) : asSent(asWritten(key));
+        return SAID_BY_CLIENTS.contains(key) ? text(key) : toBytes(key, asWritten(key));
+    }
+
+    /** Returns a parameter that names a file, resolved against the working directory if the server has one. */
+    public String path(ConfigKey key) {
+        String name = text(key);
+        return workingDirectory == null || name.isEmpty() ? name : workingDirectory.resolve(name);
     }
 
     /** The parameter of that name as people write it; empty when there is none. */
@@ -273,7 +286,7 @@ public final class ServerConfig {
         }
         shown.add(name);
         String text = text(key);
-        show.accept(name, SAID_BY_CLIENTS.contains(key) ? text : asSent(text));
+        show.accept(name, SAID_BY_CLIENTS.contains(key) ? text : toBytes(key, text));
     }
 
     private static boolean isGlob(String pattern) {
@@ -319,7 +332,26 @@ public final class ServerConfig {
         if (key == null) {
             throw new IllegalArgumentException(ConfigNames.unknown(name));
         }
-        set(key, SAID_BY_CLIENTS.contains(key) ? value : asPeopleWrite(value));
+        set(key, fromBytes(key, value));
+    }
+
+    /** Converts a value with one char per byte to the form in which it is stored. */
+    private String fromBytes(ConfigKey key, String sent) {
+        if (SAID_BY_CLIENTS.contains(key)) {
+            return sent;
+        }
+        String text = asPeopleWrite(sent);
+        if (!asSent(text).equals(sent) || text.equals(latin1Values.get(key))) {
+            Map<ConfigKey, String> changed = new EnumMap<>(ConfigKey.class);
+            changed.putAll(latin1Values);
+            changed.put(key, sent);
+            latin1Values = changed;
+        }
+        return text;
+    }
+
+    private String toBytes(ConfigKey key, String text) {
+        return text.equals(latin1Values.get(key)) ? text : asSent(text);
     }
 
     private static String asSent(String text) {
@@ -383,7 +415,7 @@ public final class ServerConfig {
             keys[i] = key;
             names[i] = name.equalsIgnoreCase(key.alias()) ? name.toLowerCase(Locale.ROOT) : key.configName();
             String value = namesAndValues.get(2 * i + 1);
-            values[i] = SAID_BY_CLIENTS.contains(key) ? value : asPeopleWrite(value);
+            values[i] = fromBytes(key, value);
             if (refusal == null) {
                 refusal = refusal(key, name, names, i, mayGuarded);
             }
@@ -477,6 +509,10 @@ public final class ServerConfig {
     }
 
     private void store(ConfigKey key, String value) {
+        if (key == ConfigKey.DIR && workingDirectory != null) {
+            texts[key.ordinal()] = workingDirectory.checkDirectory(value);
+            return;
+        }
         if (!key.kind().numeric()) {
             boolean anyPath = key == ConfigKey.ACLFILE && tolerant; // for a node that is a process of this machine
             String text = anyPath ? value : ConfigText.text(key, value, text(key));
@@ -562,6 +598,11 @@ public final class ServerConfig {
     /** Says which file {@code CONFIG REWRITE} writes. */
     public void filePath(@Nullable String path) {
         filePath = path;
+    }
+
+    /** Gives a server that runs as a process its working directory, which makes {@code dir} changeable. */
+    public void workingDirectory(WorkingDirectory directory) {
+        workingDirectory = directory;
     }
 
     private record Listener(ConfigKey key, Runnable listener) {}

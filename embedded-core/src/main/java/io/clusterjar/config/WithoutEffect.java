@@ -22,7 +22,9 @@ final class WithoutEffect {
     private static final Map<ConfigKey, String> HARMLESS = new EnumMap<>(ConfigKey.class);
 
     static {
-        refuse("this server listens on TCP ports only", ConfigKey.UNIXSOCKET);
+        refuse(
+                "embedded nodes listen on TCP ports only; clusterjar-server supports Unix sockets",
+                ConfigKey.UNIXSOCKET);
         refuse("this server connects from the address that it listens on", ConfigKey.BIND_SOURCE_ADDR);
         refuse("this server does not mark its sockets", ConfigKey.SOCKET_MARK_ID);
         refuse(PROCESS, ConfigKey.DAEMONIZE, ConfigKey.PIDFILE);
@@ -75,8 +77,8 @@ final class WithoutEffect {
                 ConfigKey.SHUTDOWN_ON_SIGINT,
                 ConfigKey.SHUTDOWN_ON_SIGTERM,
                 ConfigKey.USE_EXIT_ON_PANIC,
-                ConfigKey.WATCHDOG_PERIOD,
-                ConfigKey.UNIXSOCKETPERM);
+                ConfigKey.WATCHDOG_PERIOD);
+        ignore("it applies to unixsocket, which embedded nodes refuse", ConfigKey.UNIXSOCKETPERM);
         ignore(
                 LOG,
                 ConfigKey.LOGLEVEL,

@@ -3,6 +3,7 @@ package io.clusterjar.engine;
 import io.clusterjar.base.QuotedText;
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.command.Secrets;
+import io.clusterjar.net.Stream;
 import io.clusterjar.protocol.Args;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -35,7 +36,7 @@ final class Monitors {
         line.append(" [")
                 .append(from.session().database())
                 .append(' ')
-                .append(from.isWithin() ? "lua" : from.client().from())
+                .append(from.isWithin() ? "lua" : origin(from.client()))
                 .append(']');
         BitSet secrets = command.secretWords(args);
         for (int i = 0; i < args.count(); i++) {
@@ -52,5 +53,12 @@ final class Monitors {
                 client.pushOut().status(text);
             }
         }
+    }
+
+    private static String origin(Connection client) {
+        Stream stream = client.stream();
+        return stream != null && stream.remote().isUnixSocket()
+                ? "unix:" + stream.remote().host()
+                : client.from();
     }
 }

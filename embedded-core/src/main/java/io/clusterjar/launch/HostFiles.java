@@ -60,12 +60,12 @@ public final class HostFiles {
      * @throws UncheckedIOException if it cannot be read
      */
     byte @Nullable [] readShared(String name) {
-        return findShared(name).map(HostFiles::read).orElse(null);
+        return findShared(name).map(ConfigFiles::readBytes).orElse(null);
     }
 
     /** Reads the ACL file that a node will start with. Returns null if there is none. */
     public byte @Nullable [] readAclFile(Place place) {
-        return findAclFile(place).map(HostFiles::read).orElse(null);
+        return findAclFile(place).map(ConfigFiles::readBytes).orElse(null);
     }
 
     private Optional<Path> findAclFile(Place place) {
@@ -84,15 +84,6 @@ public final class HostFiles {
                     : Optional.of(parent.resolve(name)).filter(Files::exists);
         } catch (InvalidPathException noSuchFileCanExist) {
             return Optional.empty();
-        }
-    }
-
-    private static byte[] read(Path file) {
-        try {
-            return Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "Cannot read " + file + ": " + e.getClass().getSimpleName(), e);
         }
     }
 

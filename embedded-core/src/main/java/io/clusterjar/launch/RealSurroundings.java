@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +19,16 @@ import org.jspecify.annotations.Nullable;
  * The machine that this JVM runs on.
  *
  * @param runsScripts whether scripts are run as child processes; else they count as run
+ * @param directory the absolute working directory of scripts, against which their paths are resolved
  */
-public record RealSurroundings(boolean runsScripts) implements Surroundings {
+public record RealSurroundings(boolean runsScripts, Path directory) implements Surroundings {
     private static final int NOT_STARTED = 2;
     private static final int SIGNALS = 128;
+
+    /** Uses the working directory of the JVM. */
+    public RealSurroundings(boolean runsScripts) {
+        this(runsScripts, Path.of("").toAbsolutePath());
+    }
 
     @Override
     public @Nullable String resolve(String hostname) {
@@ -43,7 +50,7 @@ public record RealSurroundings(boolean runsScripts) implements Surroundings {
     @Override
     public boolean isExecutable(String path) {
         try {
-            return !runsScripts || Files.isExecutable(Path.of(path));
+            return !runsScripts || Files.isExecutable(directory.resolve(path));
         } catch (InvalidPathException e) {
             return false; // no file of this machine can be called so
         }
@@ -55,7 +62,10 @@ public record RealSurroundings(boolean runsScripts) implements Surroundings {
             return Surroundings.super.run(words);
         }
         try {
-            return new Child(new ProcessBuilder(words)
+            List<String> command = new ArrayList<>(words);
+            command.set(0, directory.resolve(words.get(0)).toString()); // Redis does not search PATH
+            return new Child(new ProcessBuilder(command)
+                    .directory(directory.toFile())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start());

@@ -42,12 +42,17 @@ public record Address(String host, int port) {
 
     /** Whether it is one of this machine that others cannot reach. */
     public boolean isLoopback() {
-        return host.startsWith("127.") || host.equals("::1") || host.equals("localhost");
+        return host.startsWith("127.") || host.equals("::1") || host.equals("localhost") || isUnixSocket();
+    }
+
+    /** Returns true if this is the absolute path of a Unix domain socket, which Redis shows with port 0. */
+    public boolean isUnixSocket() {
+        return port == 0 && (host.indexOf('/') >= 0 || host.indexOf('\\') >= 0);
     }
 
     /** {@code host:port} as Redis names an end of a connection: IPv6 in brackets. */
     public String inBrackets() {
-        return host.indexOf(':') < 0 ? toString() : "[" + host + "]:" + port;
+        return host.indexOf(':') < 0 || isUnixSocket() ? toString() : "[" + host + "]:" + port;
     }
 
     /** {@code host:port}, IPv6 not in brackets, as Redis names nodes. */

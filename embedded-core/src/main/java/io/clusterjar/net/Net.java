@@ -19,6 +19,18 @@ public interface Net {
     Listener listen(Door door, StreamAcceptor acceptor);
 
     /**
+     * Accepts clients on a Unix domain socket. Both addresses of their streams are {@link Address#isUnixSocket() the
+     * socket's path}.
+     *
+     * @param path the absolute path of the socket file, which is removed when the listener closes
+     * @param permissions the mode bits of the file, or 0 to leave them to the umask
+     * @throws java.io.UncheckedIOException if the socket cannot be opened
+     */
+    default Listener listenOnUnixSocket(String path, int permissions, StreamAcceptor acceptor) {
+        throw new UnsupportedOperationException("this network has no Unix sockets: " + path);
+    }
+
+    /**
      * Says how streams are secured from now on that go by {@link Transport#TLS}; those that are open stay as they are.
      * A door for TLS wants this to be said first.
      *

@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a node's clients come in: at each address of {@code bind} one door at {@code port}, and one for TLS at
@@ -28,6 +29,7 @@ public final class ClientDoors {
     private final ServerConfig config;
     private final Entrance plain;
     private final Entrance tls;
+    private final Net.@Nullable Listener unixSocket;
     private final Address home;
     private final Map<ConfigKey, String> atHome = new EnumMap<>(ConfigKey.class);
     private Address address;
@@ -78,10 +80,14 @@ public final class ClientDoors {
         this.config = config;
         plain = new Entrance(net, ConfigKey.PORT, Transport.TCP, engine);
         tls = new Entrance(net, ConfigKey.TLS_PORT, Transport.TLS, engine::acceptTls);
-        if (!Interface.reach(Interface.of(config), at.host())) {
+        String socket = config.path(ConfigKey.UNIXSOCKET);
+        boolean socketOnly = !socket.isEmpty() && !listensOnTcp(config);
+        if (!socketOnly && !Interface.reach(Interface.of(config), at.host())) {
             config.set(ConfigKey.BIND, at.host());
         }
-        if (config.integer(ConfigKey.PORT) == 0) {
+        if (socketOnly) {
+            home = at;
+        } else if (config.integer(ConfigKey.PORT) == 0) {
             home = tls.begin(at);
         } else {
             home = plain.begin(at);
@@ -90,6 +96,10 @@ public final class ClientDoors {
             }
         }
         address = home;
+        // Opened after the ports, so that a second start of the same server fails before it replaces the socket.
+        unixSocket = socket.isEmpty()
+                ? null
+                : net.listenOnUnixSocket(socket, config.integer(ConfigKey.UNIXSOCKETPERM), engine);
         for (ConfigKey key : List.of(ConfigKey.PORT, ConfigKey.TLS_PORT, ConfigKey.BIND)) {
             atHome.put(key, config.text(key));
         }
@@ -97,6 +107,12 @@ public final class ClientDoors {
         config.onChange(ConfigKey.PORT, () -> follow(plain.follow(), notThere));
         config.onChange(ConfigKey.TLS_PORT, () -> follow(tls.follow(), notThere));
         config.onChange(ConfigKey.BIND, () -> follow(bind(), "Failed to bind to specified addresses."));
+    }
+
+    /** Returns true if the parameters name a port, with or without TLS, and an address to bind it to. */
+    public static boolean listensOnTcp(ServerConfig config) {
+        return (config.integer(ConfigKey.PORT) != 0 || config.integer(ConfigKey.TLS_PORT) != 0)
+                && !config.text(ConfigKey.BIND).isEmpty();
     }
 
     /** Returns true if a server with this {@code bind} setting accepts connections from this machine at {@code host}. */
@@ -162,6 +178,9 @@ public final class ClientDoors {
     public void close() {
         plain.close();
         tls.close();
+        if (unixSocket != null) {
+            unixSocket.close();
+        }
     }
 
     private boolean bind() {

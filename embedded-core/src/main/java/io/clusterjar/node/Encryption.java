@@ -93,8 +93,8 @@ public final class Encryption {
                         ConfigKey.TLS_CLIENT_KEY_FILE,
                         ConfigKey.TLS_CLIENT_KEY_FILE_PASS),
                 config.flag(ConfigKey.TLS_CLUSTER) || config.flag(ConfigKey.TLS_REPLICATION),
-                config.text(ConfigKey.TLS_CA_CERT_FILE),
-                config.text(ConfigKey.TLS_CA_CERT_DIR),
+                config.path(ConfigKey.TLS_CA_CERT_FILE),
+                config.path(ConfigKey.TLS_CA_CERT_DIR),
                 TlsSettings.Clients.values()[config.integer(ConfigKey.TLS_AUTH_CLIENTS)],
                 config.text(ConfigKey.TLS_PROTOCOLS),
                 config.text(ConfigKey.TLS_CIPHERS),
@@ -104,6 +104,6 @@ public final class Encryption {
     }
 
     private KeyFiles keyFiles(ConfigKey certificate, ConfigKey key, ConfigKey password) {
-        return new KeyFiles(config.text(certificate), config.text(key), config.text(password));
+        return new KeyFiles(config.path(certificate), config.path(key), config.text(password));
     }
 }

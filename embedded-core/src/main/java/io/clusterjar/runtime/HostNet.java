@@ -14,12 +14,14 @@ import io.clusterjar.net.virtual.VirtualStream;
 import io.clusterjar.runtime.real.Closing;
 import io.clusterjar.runtime.real.SocketDoor;
 import io.clusterjar.runtime.real.SocketStream;
+import io.clusterjar.runtime.real.UnixListener;
 import io.clusterjar.runtime.tls.TlsContexts;
 import io.clusterjar.runtime.tls.TlsLayer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,6 +41,7 @@ final class HostNet implements Net {
     private final NodeHost host;
     private final EventLoop loop;
     private final List<HostDoor> doors = new ArrayList<>();
+    private final List<Listener> unixListeners = new ArrayList<>();
     /** Ports that the node will want again, though it closes their doors before it ends. */
     private final Set<Address> wantedAgain = new LinkedHashSet<>();
 
@@ -91,6 +94,15 @@ final class HostNet implements Net {
             openFor(view, door);
         }
         return door;
+    }
+
+    @Override
+    public Listener listenOnUnixSocket(String path, int permissions, StreamAcceptor acceptor) {
+        requireAlive();
+        Listener listener = new UnixListener(
+                world.network(), host, ViewPorts.DEFAULT_ENDPOINT, Path.of(path), permissions, acceptor);
+        unixListeners.add(listener);
+        return listener;
     }
 
     @Override
@@ -228,6 +240,7 @@ final class HostNet implements Net {
     void close() {
         keepPorts();
         new ArrayList<>(doors).forEach(HostDoor::shut);
+        unixListeners.forEach(Listener::close);
         settle();
         wantedAgain.forEach(port -> world.ports().kept().keep(port, host.endpoint()));
     }

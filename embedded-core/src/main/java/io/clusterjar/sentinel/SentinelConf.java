@@ -1,5 +1,7 @@
 package io.clusterjar.sentinel;
 
+import io.clusterjar.base.Bytes;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.protocol.InlineWords;
 import io.clusterjar.protocol.ProtocolError;
 import java.util.ArrayDeque;
@@ -15,7 +17,7 @@ import java.util.Set;
 
 /**
  * The {@code sentinel} lines of a configuration file: each is written anew where one of its kind has stood, the rest at the
- * end, and what else is in the file stays as it is.
+ * end, and what else is in the file stays as it is. The text of a file has one char per byte.
  */
 final class SentinelConf {
     private static final String DIRECTIVE = "sentinel";
@@ -31,10 +33,6 @@ final class SentinelConf {
 
     private SentinelConf() {}
 
-    private static List<String> lines(String text) {
-        return text.isEmpty() ? List.of() : text.lines().toList();
-    }
-
     /**
      * The words of each {@code sentinel} line, without {@code sentinel}; a char for each byte.
      *
@@ -42,9 +40,9 @@ final class SentinelConf {
      */
     static List<List<String>> read(String text) {
         List<List<String>> found = new ArrayList<>();
-        for (String line : lines(text)) {
+        for (String line : ConfigSource.lines(text)) {
             if (isOurs(line)) {
-                List<String> words = words(line);
+                List<String> words = split(line);
                 found.add(words.subList(1, words.size()));
             }
         }
@@ -89,15 +87,21 @@ final class SentinelConf {
         String trimmed = line.strip();
         int end = DIRECTIVE.length();
         return trimmed.regionMatches(true, 0, DIRECTIVE, 0, end)
-                && (trimmed.length() == end || Character.isWhitespace(trimmed.charAt(end)));
+                && trimmed.length() > end
+                && Character.isWhitespace(trimmed.charAt(end));
     }
 
     /** The words of a line, of which those that need it are in quotes. */
     static List<String> words(String line) {
+        return split(ConfigSource.toByteString(line));
+    }
+
+    private static List<String> split(String byteString) {
         try {
-            return InlineWords.of(line);
+            return InlineWords.of(Bytes.latin1(byteString));
         } catch (ProtocolError e) {
-            throw new IllegalArgumentException(line.strip() + ": Unbalanced quotes in configuration line", e);
+            throw new IllegalArgumentException(
+                    ConfigSource.readable(byteString.strip()) + ": Unbalanced quotes in configuration line", e);
         }
     }
 
@@ -109,7 +113,7 @@ final class SentinelConf {
         StringBuilder out = new StringBuilder(text.length() + 1024);
         boolean signed = false;
         boolean afterEmpty = false;
-        for (String line : lines(text)) {
+        for (String line : ConfigSource.lines(text)) {
             signed |= line.strip().equals(SIGNATURE);
             String next = isOurs(line) ? successor(kind(line), byKind) : line;
             if (!next.isEmpty() || !afterEmpty) {

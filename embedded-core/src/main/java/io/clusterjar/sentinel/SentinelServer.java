@@ -6,11 +6,13 @@ import io.clusterjar.client.LocalStream;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.config.ConfigFile;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.engine.DryRun;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.ServerMode;
+import io.clusterjar.engine.acl.User;
 import io.clusterjar.engine.server.EngineCommands;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.Door;
@@ -32,7 +34,6 @@ import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -68,7 +69,11 @@ public final class SentinelServer implements Resident {
     /** Where its subscribers believe the masters, by their names, when it has begun anew. */
     private final Map<String, InstanceAddress> before = new HashMap<>();
 
-    private String file = "";
+    /** The file as it was at the start. A rewrite keeps its encoding and its line ends. */
+    private final ConfigSource source;
+    /** The current text of the file, one char per byte. */
+    private String file;
+
     private Timers.@Nullable Timer timer;
 
     /**
@@ -91,6 +96,23 @@ public final class SentinelServer implements Resident {
             SentinelTrace trace,
             NodeLife life,
             Surroundings surroundings) {
+        this(ports, config, address, trace, life, surroundings, null);
+    }
+
+    /**
+     * Creates a sentinel whose directives may also come from included files and the command line.
+     *
+     * @param directives the words after {@code sentinel} of every such line, one char per byte; null to take those of
+     *     the sentinel's file
+     */
+    public SentinelServer(
+            NodePorts ports,
+            ServerConfig config,
+            Address address,
+            SentinelTrace trace,
+            NodeLife life,
+            Surroundings surroundings,
+            @Nullable List<List<String>> directives) {
         this.ports = ports;
         this.config = config;
         this.trace = trace;
@@ -108,12 +130,13 @@ public final class SentinelServer implements Resident {
         Encryption.begin(ports.net(), config);
         doors = new ClientDoors(ports.net(), config, address, engine);
         String told = config.filePath();
-        fileName = told == null ? FILE : told.substring(told.lastIndexOf('/') + 1);
+        fileName = told == null ? FILE : told.substring(Math.max(told.lastIndexOf('/'), told.lastIndexOf('\\')) + 1);
         config.filePath(ports.disk().path() + "/" + fileName);
         byte[] before = ports.disk().read(fileName);
-        if (before != null) {
-            read(new String(before, StandardCharsets.UTF_8));
-        }
+        source = ConfigSource.decode(fileName, before == null ? Bytes.EMPTY : before);
+        file = source.text();
+        brain.options().file().read(directives == null ? SentinelConf.read(file) : directives);
+        commands.host(new SentinelHost(life, ports.disk()));
         commands.users().load();
     }
 
@@ -123,11 +146,6 @@ public final class SentinelServer implements Resident {
             id.append(Character.forDigit(random.nextInt(16), 16));
         }
         return new SentinelBrain(id.toString(), new Actions(), trace, random, config::has);
-    }
-
-    private void read(String text) {
-        file = text;
-        brain.options().file().read(SentinelConf.read(text));
     }
 
     // ---- life
@@ -258,11 +276,13 @@ public final class SentinelServer implements Resident {
 
     /** Writes what it was told and what it must not forget; false when that cannot be, which is in the log. */
     boolean save() {
+        List<String> users = config.text(ConfigKey.ACLFILE).isEmpty()
+                ? engine.access().users().all().stream().map(User::toString).toList()
+                : List.of();
         String text = SentinelConf.rewrite(
-                ConfigFile.rewrite(config, file, engine.access().users().asWritten()),
-                brain.options().file().lines());
+                ConfigFile.rewrite(config, file, users), brain.options().file().lines());
         try {
-            ports.disk().replace(fileName, text.getBytes(StandardCharsets.UTF_8));
+            ports.disk().replace(fileName, source.encode(text));
             file = text;
             return true;
         } catch (UncheckedIOException e) {

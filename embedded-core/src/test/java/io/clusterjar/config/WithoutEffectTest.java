@@ -30,7 +30,13 @@ class WithoutEffectTest {
 
     /** Read on behalf of a node that is a process of its own; in somebody's JVM they have no effect. */
     private static final Set<ConfigKey> OF_A_PROCESS = Set.of(
-            ConfigKey.LOGLEVEL, ConfigKey.REPLICAOF, ConfigKey.SHUTDOWN_ON_SIGINT, ConfigKey.SHUTDOWN_ON_SIGTERM);
+            ConfigKey.DIR,
+            ConfigKey.UNIXSOCKET,
+            ConfigKey.UNIXSOCKETPERM,
+            ConfigKey.LOGLEVEL,
+            ConfigKey.REPLICAOF,
+            ConfigKey.SHUTDOWN_ON_SIGINT,
+            ConfigKey.SHUTDOWN_ON_SIGTERM);
 
     @Test
     void shouldKnowOfEveryParameterWhetherItActs() throws IOException {

@@ -1,25 +1,28 @@
 package io.clusterjar.server;
 
+import static io.clusterjar.config.ConfigSource.readable;
+
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.Glob;
+import io.clusterjar.base.QuotedText;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigNames;
+import io.clusterjar.config.ConfigRefused;
+import io.clusterjar.config.ConfigSource;
+import io.clusterjar.config.IncludeStack;
 import io.clusterjar.config.ServerConfig;
-import io.clusterjar.protocol.Args;
+import io.clusterjar.launch.ConfigFiles;
+import io.clusterjar.persistence.Disk;
 import io.clusterjar.protocol.InlineWords;
 import io.clusterjar.protocol.ProtocolError;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * Reads {@code redis.conf} and the options of a command line, which mean the same, into a node's parameters: with
@@ -29,8 +32,6 @@ final class Directives {
     private static final String BAD_DIRECTIVE = "Bad directive or wrong number of arguments";
     private static final String WRONG_NUMBER = "wrong number of arguments";
     private static final int MAX_PORT = 65_535;
-    /** How many files can include each other; one that includes itself is found so. */
-    private static final int MAX_DEPTH = 16;
 
     private final ServerConfig config;
     private final boolean forSentinel;
@@ -38,16 +39,25 @@ final class Directives {
     /** Where each renaming of {@code config} stands: whether it can be is known when there is a node. */
     private final List<Line> renamings = new ArrayList<>();
 
-    /** What is for a sentinel, without that word. */
-    private final List<String> sentinelLines = new ArrayList<>();
+    private final List<Line> sentinelLines = new ArrayList<>();
+    private final IncludeStack files = new IncludeStack();
+    private final ServerDirectory directory;
 
-    private Path directory;
-    private int depth;
-
-    /** A line of a file. */
-    record Line(int number, String text) {
+    /**
+     * A line of a configuration.
+     *
+     * @param source the file, or what else the line came from
+     * @param text the line with one char per byte
+     */
+    record Line(String source, int number, String text) {
         ConfigError error(String reason) {
-            return new ConfigError(number, text, reason);
+            return new ConfigError(source, number, readable(text), reason);
+        }
+
+        /** Returns the words after the name of the directive. */
+        List<String> arguments() {
+            List<String> words = words(text);
+            return words.subList(1, words.size());
         }
     }
 
@@ -60,12 +70,12 @@ final class Directives {
     Directives(ServerConfig config, Path directory, boolean forSentinel) {
         this.config = config;
         this.forSentinel = forSentinel;
-        this.directory = directory;
+        this.directory = new ServerDirectory(directory);
     }
 
     /** Where the process works: what {@code dir} says, seen from where it was started. */
     Path directory() {
-        return directory;
+        return directory.path();
     }
 
     /** Where each renaming of commands stands, in their order. */
@@ -73,33 +83,45 @@ final class Directives {
         return List.copyOf(renamings);
     }
 
-    /** The lines that only a sentinel understands, without their first word. */
-    List<String> sentinelLines() {
+    /** Returns the {@code sentinel} directives of all sources, in the order in which they were read. */
+    List<Line> sentinelLines() {
         return List.copyOf(sentinelLines);
     }
 
     /**
-     * Reads what a file says.
+     * Applies a file and the files that it includes.
      *
-     * @param text has a char for each byte: not all of them need be UTF-8
-     * @throws ConfigError when a line cannot be followed
+     * @throws IllegalArgumentException if the file cannot be read, or may not be included
+     * @throws ConfigError if a line is invalid
      */
-    void read(String text) {
+    void read(Path file) {
+        IncludeStack.File opened;
+        try {
+            opened = ConfigFiles.read(file);
+        } catch (UncheckedIOException e) {
+            throw new IllegalArgumentException("Can't open config file '" + file + "': " + Disk.reason(e), e);
+        }
+        files.push(opened);
+        read(opened.source());
+        files.pop();
+    }
+
+    /**
+     * Applies directives, such as those of the command line.
+     *
+     * @throws ConfigError if a line is invalid
+     */
+    void read(ConfigSource source) {
         int number = 0;
-        for (String line : text.split("\n", -1)) {
-            number++;
-            String trimmed = line.strip();
-            if (trimmed.isEmpty() || trimmed.startsWith("#")) {
+        for (String text : source.lines()) {
+            Line line = new Line(source.name(), ++number, text.strip());
+            if (line.text().isEmpty() || line.text().startsWith("#")) {
                 continue;
             }
             try {
-                int renamed = config.renamed().size();
-                follow(trimmed);
-                if (config.renamed().size() == renamed + 1) {
-                    renamings.add(new Line(number, readable(trimmed)));
-                }
+                follow(line);
             } catch (IllegalArgumentException e) {
-                throw new ConfigError(number, readable(trimmed), String.valueOf(e.getMessage()));
+                throw line.error(String.valueOf(e.getMessage()));
             }
         }
     }
@@ -116,7 +138,7 @@ final class Directives {
         }
         String log = config.text(ConfigKey.LOGFILE);
         if (!log.isEmpty()) {
-            checkLog(directory.resolve(log));
+            checkLog(directory().resolve(log));
         }
     }
 
@@ -126,45 +148,60 @@ final class Directives {
             Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
                     .close();
         } catch (IOException e) {
-            String reason = e instanceof NoSuchFileException
-                    ? "No such file or directory"
-                    : e instanceof AccessDeniedException
-                            ? "Permission denied"
-                            : e instanceof FileSystemException other ? other.getReason() : e.getMessage();
-            throw new ConfigError("Can't open the log file: " + reason);
+            throw new ConfigError("Can't open the log file: " + ConfigFiles.reason(e));
         }
     }
 
-    private void follow(String line) {
-        List<String> words = words(line);
+    private void follow(Line line) {
+        List<String> words = words(line.text());
         String name = words.get(0).toLowerCase(Locale.ROOT);
-        if (words.size() != 2 && takesOneWord(name)) { // or a remark behind it would become part of the value
+        List<String> values = words.subList(1, words.size());
+        ConfigKey key = ConfigNames.find(name);
+        if (key != null) {
+            parameter(key, name, values);
+        } else if (name.equals("sentinel")) {
+            sentinel(line, values);
+        } else if (values.isEmpty() || values.size() > 1 && ConfigNames.isDeprecated(name)) {
+            throw new IllegalArgumentException(BAD_DIRECTIVE);
+        } else if (!ConfigNames.isDeprecated(name)) {
+            switch (name) {
+                case "include" -> include(values);
+                case "rename-command" -> rename(line, values);
+                case "user" -> set(name, values.stream().map(Directives::quote).collect(Collectors.joining(" ")));
+                default -> set(name, String.join(" ", values));
+            }
+        }
+    }
+
+    private void parameter(ConfigKey key, String name, List<String> values) {
+        if (!key.multi() && values.size() != 1) { // otherwise a trailing comment would become part of the value
             throw new IllegalArgumentException(WRONG_NUMBER);
         }
-        if (words.size() == 1) {
-            throw new IllegalArgumentException(BAD_DIRECTIVE);
-        }
-        List<String> values = words.subList(1, words.size());
         String value = String.join(" ", values);
-        switch (name) {
-            case "include" -> include(values.stream().map(Directives::readable).toList());
-            case "save" -> save(value);
-            case "dir" -> changeTo(readable(value));
-            case "rename-command" -> rename(values);
-            case "sentinel" -> {
-                if (!forSentinel) {
-                    throw new IllegalArgumentException("sentinel directive while not in sentinel mode");
-                }
-                sentinelLines.add(readable(line.substring(words.get(0).length()).strip()));
-            }
-            case "replicaof", "slaveof" -> replicate(values);
+        switch (key) {
+            case SAVE -> save(value);
+            case DIR -> changeTo(readable(value));
+            case REPLICAOF -> replicate(values.size() == 1 ? words(value) : values);
+            case CLIENT_OUTPUT_BUFFER_LIMIT -> set(name, values.isEmpty() ? config.text(key) : value);
             default -> set(name, value);
         }
     }
 
-    private static boolean takesOneWord(String name) {
-        return Arrays.stream(ConfigKey.values())
-                .anyMatch(key -> !key.multi() && (name.equals(key.configName()) || name.equals(key.alias())));
+    /** Redis reads the word alone as its option {@code --sentinel}, and skips it. */
+    private void sentinel(Line line, List<String> values) {
+        if (values.isEmpty()) {
+            return;
+        }
+        if (!forSentinel) {
+            throw new IllegalArgumentException("sentinel directive while not in sentinel mode");
+        }
+        sentinelLines.add(line);
+    }
+
+    /** Quotes an ACL rule that would not be one word otherwise, such as a password with a space. */
+    private static String quote(String word) {
+        boolean plain = !word.isEmpty() && word.chars().allMatch(c -> c > ' ' && c != '"' && c != '\'');
+        return plain ? word : QuotedText.of(Bytes.latin1(word));
     }
 
     private void set(String name, String value) {
@@ -183,12 +220,9 @@ final class Directives {
     }
 
     /** The words of a line; these texts have a char for each byte. */
-    static List<String> words(String line) {
-        byte[] bytes = Bytes.latin1(line);
-        Args words = new Args();
+    private static List<String> words(String line) {
         try {
-            InlineWords.split(bytes, 0, bytes.length, words);
-            return IntStream.range(0, words.count()).mapToObj(words::text).toList();
+            return InlineWords.of(Bytes.latin1(line));
         } catch (ProtocolError e) {
             throw new IllegalArgumentException("Unbalanced quotes in configuration line");
         }
@@ -220,81 +254,27 @@ final class Directives {
         config.set(ConfigKey.REPLICAOF, address);
     }
 
-    private void rename(List<String> names) {
+    private void rename(Line line, List<String> names) {
         if (names.size() != 2) {
             throw new IllegalArgumentException(BAD_DIRECTIVE);
         }
         config.setSent("rename-command", names.get(0) + " " + (names.get(1).isEmpty() ? "\"\"" : names.get(1)));
+        renamings.add(line);
     }
 
     private void changeTo(String path) {
-        Path there = directory.resolve(path).normalize();
-        if (!Files.isDirectory(there)) {
-            throw new IllegalArgumentException("Can't chdir to '" + path + "': No such file or directory");
+        try {
+            directory.changeTo(Path.of(directory.checkDirectory(path)));
+        } catch (ConfigRefused e) {
+            throw new IllegalArgumentException("Can't chdir to '" + path + "': " + e.reason(), e);
         }
-        directory = there;
-        config.set("dir", there.toString());
+        config.set(ConfigKey.DIR, directory().toString());
     }
 
     private void include(List<String> patterns) {
         if (patterns.size() != 1) {
             throw new IllegalArgumentException(BAD_DIRECTIVE);
         }
-        String pattern = patterns.get(0);
-        if (++depth > MAX_DEPTH) {
-            throw new IllegalArgumentException("files include each other: " + pattern);
-        }
-        for (Path file : matching(pattern)) {
-            read(content(file));
-        }
-        depth--;
-    }
-
-    /** The files that a pattern means, as {@code glob(3)} finds them; where there is none, it is passed by. */
-    private List<Path> matching(String pattern) {
-        if (!isPattern(pattern)) {
-            return List.of(directory.resolve(pattern).normalize());
-        }
-        Path path = Path.of(pattern);
-        List<Path> found = List.of(path.isAbsolute() ? path.getRoot() : directory);
-        for (Path part : path) {
-            String name = part.toString();
-            found = found.stream()
-                    .flatMap(folder -> isPattern(name) ? matching(folder, name) : Stream.of(folder.resolve(name)))
-                    .filter(Files::exists)
-                    .toList();
-        }
-        return found.stream().filter(file -> !Files.isDirectory(file)).toList();
-    }
-
-    private static boolean isPattern(String name) {
-        return name.matches(".*[*?\\[].*");
-    }
-
-    private static Stream<Path> matching(Path folder, String pattern) {
-        String[] names = folder.toFile().list();
-        byte[] wanted = Bytes.utf8(pattern.replace("[!", "[^"));
-        return names == null // no folder, or one that nobody may read
-                ? Stream.empty()
-                : Arrays.stream(names)
-                        .filter(name -> pattern.startsWith(".") || !name.startsWith("."))
-                        .filter(name -> Glob.matches(wanted, Bytes.utf8(name)))
-                        .sorted()
-                        .map(folder::resolve);
-    }
-
-    /** What people read in a text that has a char for each byte. */
-    static String readable(String text) {
-        return Bytes.readable(Bytes.latin1(text));
-    }
-
-    /** What a file says, with a char for each byte. */
-    static String content(Path file) {
-        try {
-            return Bytes.text(Files.readAllBytes(file));
-        } catch (IOException e) {
-            throw new IllegalArgumentException("Can't open config file '" + file + "': "
-                    + (Files.exists(file) ? e.getMessage() : "No such file or directory"));
-        }
+        IncludePattern.expand(directory(), readable(patterns.get(0))).forEach(this::read);
     }
 }

@@ -3,9 +3,12 @@ package io.clusterjar.server;
 import io.clusterjar.base.Steps;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
+import io.clusterjar.launch.ConfigFiles;
 import io.clusterjar.net.Address;
+import io.clusterjar.node.ClientDoors;
 import io.clusterjar.node.NodeLife;
 import io.clusterjar.node.NodePorts;
+import io.clusterjar.persistence.Disk;
 import io.clusterjar.persistence.FaultyDisk;
 import io.clusterjar.runtime.LiveWorld;
 import io.clusterjar.runtime.NodeHost;
@@ -39,12 +42,14 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
             "logfile",
             "loglevel",
             "dir",
+            "unixsocket",
+            "unixsocketperm",
             "replicaof",
             "shutdown-on-sigint",
             "shutdown-on-sigterm");
 
     final ServerConfig config;
-    final Path directory;
+    final ServerDirectory directory;
     final ServerLog log;
     private final CompletableFuture<Integer> end = new CompletableFuture<>();
     /** The same, once others can have its directory: what it had is given back by another thread than its own. */
@@ -58,7 +63,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
 
     LoneServer(ServerConfig config, Path directory, ServerLog log) {
         this.config = config;
-        this.directory = directory;
+        this.directory = new ServerDirectory(directory);
         this.log = log;
     }
 
@@ -122,11 +127,16 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         config.onChange(ConfigKey.LOGLEVEL, this::followLogLevel);
         followLogLevel();
         int port = config.integer(config.integer(ConfigKey.PORT) == 0 ? ConfigKey.TLS_PORT : ConfigKey.PORT);
-        if (port == 0) {
-            throw new IllegalArgumentException("Configured to not listen anywhere, exiting.");
+        if (!ClientDoors.listensOnTcp(config)) {
+            if (config.text(ConfigKey.UNIXSOCKET).isEmpty()) {
+                throw new IllegalArgumentException("Configured to not listen anywhere, exiting.");
+            }
+            if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
+                throw new IllegalArgumentException("cluster-enabled yes needs a TCP port: set port and bind");
+            }
         }
-        FaultyDisk files =
-                new FaultyDisk(new FileDisk(directory, lockName(port))); // which syncs away from the node's thread
+        config.workingDirectory(directory);
+        FaultyDisk files = new FaultyDisk(openDisk(port)); // which syncs away from the node's thread
         files.serve(this);
         disk = files;
         NodeLogs.during(log, () -> world = new LiveWorld("redis-" + port, LiveWorld.drawSeed(), 1));
@@ -141,8 +151,8 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         });
     }
 
-    /** What nobody else may have in the same directory. */
-    abstract String lockName(int port);
+    /** Opens the disk and takes its lock. */
+    abstract Disk openDisk(int port);
 
     /** Makes who lives here, and lets him serve. */
     abstract void settle(NodeHost home, NodePorts ports, Address address);
@@ -287,18 +297,14 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
 
     @Override
     public byte @Nullable [] readFile(String path) {
-        Path file = directory.resolve(path);
-        try {
-            return Files.exists(file) ? Files.readAllBytes(file) : null;
-        } catch (IOException e) {
-            throw FileDisk.failed("reading", path, e);
-        }
+        Path file = directory.path().resolve(path);
+        return Files.exists(file) ? ConfigFiles.readBytes(file) : null;
     }
 
     @Override
     public void writeFile(String path, byte[] content) {
         try {
-            FileDisk.replace(directory.resolve(path), content, true);
+            FileDisk.replace(directory.path().resolve(path), content, true);
         } catch (IOException e) {
             throw FileDisk.failed("replacing", path, e);
         }

@@ -1,10 +1,11 @@
 package io.clusterjar.server;
 
-import io.clusterjar.base.Bytes;
 import io.clusterjar.base.RedisVersion;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.BadRenaming;
+import io.clusterjar.launch.ConfigFiles;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ public final class Main {
             Path directory,
             List<Directives.Line> renamings,
             boolean sentinel,
-            List<String> sentinelLines) {
+            List<Directives.Line> sentinelLines) {
         boolean wantsBackground() {
             return config.flag(ConfigKey.DAEMONIZE)
                     && config.text(ConfigKey.SUPERVISED).equals("no");
@@ -108,10 +109,10 @@ public final class Main {
     private List<Told> read(Arguments arguments, boolean sentinel) throws IOException {
         Path here = Path.of("").toAbsolutePath();
         if (arguments.reads()) {
-            typed = System.in.readAllBytes();
+            typed = ConfigFiles.readBytes(System.in);
         }
-        String options = Bytes.text(Bytes.utf8(arguments.options()));
-        String more = Bytes.text(typed) + "\n" + options; // the last line counts
+        List<ConfigSource> more = List.of( // later lines override earlier ones
+                ConfigSource.decode("standard input", typed), ConfigSource.of("the options", arguments.options()));
         List<Told> all = new ArrayList<>();
         if (arguments.files().isEmpty()) {
             all.add(told(here, null, more, sentinel));
@@ -122,26 +123,23 @@ public final class Main {
         return all;
     }
 
-    private static Told told(Path here, @Nullable Path file, String more, boolean sentinel) {
+    private static Told told(Path here, @Nullable Path file, List<ConfigSource> more, boolean sentinel) {
         ServerConfig config = ServerConfig.redisDefaults().copy();
         config.tolerate(true);
         if (sentinel) {
             SentinelProcess.preset(config);
         }
         Directives directives = new Directives(config, here, sentinel);
-        String text = file == null ? "" : Directives.content(file);
-        boolean ends = text.isEmpty() || text.endsWith("\n") || more.startsWith("\n");
-        directives.read(text + (ends ? "" : "\n") + more);
+        if (file != null) {
+            directives.read(file);
+        }
+        more.forEach(directives::read);
         directives.checkTogether();
         if (file != null) {
             config.filePath(file.toString());
         }
         config.set(ConfigKey.DIR, directives.directory().toString());
-        List<String> elsewhere = new ArrayList<>(directives.sentinelLines()); // it reads its file itself
-        text.lines()
-                .map(line -> Directives.readable(line.strip()))
-                .forEach(line -> elsewhere.remove(line.replaceFirst("(?i)^sentinel\\s+", "")));
-        return new Told(config, directives.directory(), directives.renamings(), sentinel, elsewhere);
+        return new Told(config, directives.directory(), directives.renamings(), sentinel, directives.sentinelLines());
     }
 
     private int serve(List<Told> all) throws IOException {
@@ -198,7 +196,7 @@ public final class Main {
         try {
             servers.add(
                     path != null && told.sentinel()
-                            ? SentinelProcess.start(config, Path.of(path), told.sentinelLines(), log)
+                            ? SentinelProcess.start(config, told.directory(), Path.of(path), told.sentinelLines(), log)
                             : RedisServer.start(config, told.directory(), log));
         } catch (BadRenaming e) {
             int index = config.renamed().indexOf(e.renaming());

@@ -1,11 +1,15 @@
 package io.clusterjar.server;
 
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigRefused;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
+import io.clusterjar.node.ClientDoors;
 import io.clusterjar.node.NodePorts;
 import io.clusterjar.node.RedisNode;
+import io.clusterjar.persistence.Disk;
 import io.clusterjar.runtime.NodeHost;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -35,8 +39,36 @@ final class RedisServer extends LoneServer {
     }
 
     @Override
-    String lockName(int port) {
-        return isInCluster() ? config.text(ConfigKey.CLUSTER_CONFIG_FILE) : "port-" + port;
+    Disk openDisk(int port) {
+        MovableDisk disk = new MovableDisk(directory.path(), lockName(port));
+        config.onChange(ConfigKey.DIR, () -> changeDirectory(disk));
+        return disk;
+    }
+
+    /** Returns the name that tells this server apart from others in the same directory. */
+    private String lockName(int port) {
+        if (isInCluster()) {
+            return config.text(ConfigKey.CLUSTER_CONFIG_FILE);
+        }
+        return ClientDoors.listensOnTcp(config)
+                ? "port-" + port
+                : "socket-"
+                        + Integer.toHexString(config.path(ConfigKey.UNIXSOCKET).hashCode());
+    }
+
+    /** Applies {@code CONFIG SET dir}. A relative {@code logfile} moves too, because Redis opens it for each line. */
+    private void changeDirectory(MovableDisk disk) {
+        Path target = Path.of(config.text(ConfigKey.DIR));
+        try {
+            disk.moveTo(target);
+        } catch (UncheckedIOException e) {
+            throw new ConfigRefused(Disk.reason(e));
+        }
+        directory.changeTo(target);
+        String logFile = config.text(ConfigKey.LOGFILE);
+        if (!logFile.isEmpty()) {
+            log.writeTo(target.resolve(logFile));
+        }
     }
 
     private boolean isInCluster() {
@@ -80,7 +112,12 @@ final class RedisServer extends LoneServer {
         }
         living.start();
         loaded = true;
-        log.notice("Ready to accept connections " + (config.integer(ConfigKey.PORT) == 0 ? "tls" : "tcp"));
+        if (ClientDoors.listensOnTcp(config)) {
+            log.notice("Ready to accept connections " + (config.integer(ConfigKey.PORT) == 0 ? "tls" : "tcp"));
+        }
+        if (!config.text(ConfigKey.UNIXSOCKET).isEmpty()) {
+            log.notice("Ready to accept connections unix");
+        }
         return true;
     }
 
@@ -99,7 +136,7 @@ final class RedisServer extends LoneServer {
                 ? "Sorry, the cluster configuration file " + config.text(ConfigKey.CLUSTER_CONFIG_FILE)
                         + " is already used by a different Redis Cluster node. Please make sure that different nodes"
                         + " use different cluster configuration files."
-                : "Address already in use: a server with that port runs in " + directory + " already";
+                : "Address already in use: a server with that port or socket runs in " + directory.path() + " already";
     }
 
     @Override

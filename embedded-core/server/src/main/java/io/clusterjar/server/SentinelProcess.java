@@ -1,11 +1,14 @@
 package io.clusterjar.server;
 
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.launch.RealSurroundings;
 import io.clusterjar.net.Address;
 import io.clusterjar.node.NodePorts;
+import io.clusterjar.persistence.Disk;
 import io.clusterjar.runtime.NodeHost;
+import io.clusterjar.runtime.real.FileDisk;
 import io.clusterjar.sentinel.SentinelServer;
 import io.clusterjar.sentinel.brain.SentinelTrace;
 import java.nio.file.Path;
@@ -20,31 +23,34 @@ final class SentinelProcess extends LoneServer {
     private static final int SIMULATED_CRASH = 99;
 
     private final Path file;
-    private final List<String> more;
+    private final List<Directives.Line> lines;
 
-    private SentinelProcess(ServerConfig config, Path file, List<String> more, ServerLog log) {
-        super(config, file.toAbsolutePath().resolveSibling(""), log);
+    private SentinelProcess(
+            ServerConfig config, Path directory, Path file, List<Directives.Line> lines, ServerLog log) {
+        super(config, directory, log);
         this.file = file;
-        this.more = more;
+        this.lines = lines;
     }
 
     /**
      * Starts a sentinel, which serves when this returns.
      *
      * @param config its parameters; they are its own from now on
+     * @param directory the working directory, against which scripts and other files are resolved
      * @param file its configuration file
-     * @param more {@code sentinel} lines from elsewhere, without that word
+     * @param lines the {@code sentinel} directives of the file, its includes and the command line
      * @throws RuntimeException when it cannot start; the log says why, and nothing is left running
      */
-    static SentinelProcess start(ServerConfig config, Path file, List<String> more, ServerLog log) {
-        SentinelProcess sentinel = new SentinelProcess(config, file, more, log);
+    static SentinelProcess start(
+            ServerConfig config, Path directory, Path file, List<Directives.Line> lines, ServerLog log) {
+        SentinelProcess sentinel = new SentinelProcess(config, directory, file, lines, log);
         sentinel.start();
         return sentinel;
     }
 
     @Override
-    String lockName(int port) {
-        return String.valueOf(file.getFileName());
+    Disk openDisk(int port) {
+        return new FileDisk(file.toAbsolutePath().resolveSibling(""), String.valueOf(file.getFileName()));
     }
 
     @Override
@@ -62,8 +68,14 @@ final class SentinelProcess extends LoneServer {
         };
         SentinelServer living;
         try {
-            living = new SentinelServer(ports, config, address, trace, this, new RealSurroundings(true));
-            living.tell(more);
+            living = new SentinelServer(
+                    ports,
+                    config,
+                    address,
+                    trace,
+                    this,
+                    new RealSurroundings(true, directory.path()),
+                    lines.stream().map(Directives.Line::arguments).toList());
         } catch (IllegalArgumentException e) {
             throw located(e);
         }
@@ -73,17 +85,14 @@ final class SentinelProcess extends LoneServer {
         living.start();
     }
 
-    /** The same with the number of the line in the file that it is about, if it is there. */
+    /** Adds the file and line to an error about a directive. Of two equal lines, the later one is the duplicate. */
     private RuntimeException located(IllegalArgumentException refusal) {
         String message = String.valueOf(refusal.getMessage());
-        List<String> lines = Directives.content(file).lines().toList();
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i).strip();
-            String named = line.isEmpty() || line.startsWith("#")
-                    ? "#"
-                    : Directives.readable(String.join(" ", Directives.words(line)));
-            if (message.startsWith(named + ": ")) {
-                return new ConfigError(i + 1, Directives.readable(line), message.substring(named.length() + 2));
+        for (int i = lines.size() - 1; i >= 0; i--) {
+            Directives.Line line = lines.get(i);
+            String prefix = "sentinel " + ConfigSource.readable(String.join(" ", line.arguments())) + ": ";
+            if (message.startsWith(prefix)) {
+                return line.error(message.substring(prefix.length()));
             }
         }
         return refusal;

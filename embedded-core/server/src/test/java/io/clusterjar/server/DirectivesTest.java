@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
+import io.clusterjar.engine.acl.Rules;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,10 @@ class DirectivesTest {
         return new Directives(config, directory);
     }
 
+    private static void read(Directives directives, String text) {
+        directives.read(ConfigSource.of("redis.conf", text));
+    }
+
     @Test
     void shouldFollowWhatAFileAndThoseThatItIncludesSay() throws IOException {
         Files.createDirectory(directory.resolve("data"));
@@ -33,7 +40,7 @@ class DirectivesTest {
         Files.writeString(directory.resolve("a.conf"), "port 7001\n");
         Directives directives = directives();
 
-        directives.read("""
+        read(directives, """
                 # a comment
                 include *.conf
                   save 900 1
@@ -79,7 +86,7 @@ class DirectivesTest {
             Files.writeString(path, "user " + file.replaceAll("[./]", "") + " on\n");
         }
 
-        directives().read("include " + pattern.replace("HERE", directory.toString()) + "\n");
+        read(directives(), "include " + pattern.replace("HERE", directory.toString()) + "\n");
 
         assertThat(String.join(" ", config.users()).replace(" on", "")).isEqualTo(read);
     }
@@ -87,7 +94,7 @@ class DirectivesTest {
     @Test
     void shouldRefuseALogThatItCannotWrite() throws IOException {
         Directives directives = directives();
-        directives.read("logfile logs/redis.log\n");
+        read(directives, "logfile logs/redis.log\n");
         assertThatExceptionOfType(ConfigError.class)
                 .isThrownBy(directives::checkTogether)
                 .satisfies(error -> assertThat(error.report("7.2.5"))
@@ -95,7 +102,7 @@ class DirectivesTest {
                                 + "Can't open the log file: No such file or directory\n"));
         Files.createDirectory(directory.resolve("logs"));
         directives.checkTogether();
-        directives.read("logfile logs\n");
+        read(directives, "logfile logs\n");
         assertThatExceptionOfType(ConfigError.class)
                 .isThrownBy(directives::checkTogether)
                 .withMessage("Can't open the log file: Is a directory");
@@ -117,14 +124,82 @@ class DirectivesTest {
                 "include a.conf b.conf   | Bad directive or wrong number of arguments",
                 "maxclients \"10         | Unbalanced quotes in configuration line",
                 "appendonly maybe        | argument must be 'yes' or 'no'",
+                "replicaof               | wrong number of arguments",
+                "oom-score-adj-values    | wrong number of arguments",
+                "shutdown-on-sigint      | argument(s) must be one of the following: default, save, nosave, now, force",
+                "appendfilename \"\"       | appendfilename can't be empty",
+                "list-max-ziplist-value  | Bad directive or wrong number of arguments",
+                "list-max-ziplist-value 1 2 | Bad directive or wrong number of arguments",
+                "bind a b c d e f g h i j k l m n o p q | Too many bind addresses specified.",
             })
     void shouldNameTheLineThatCannotBeFollowedInTheWordsOfRedis(String line, String reason) {
         assertThatExceptionOfType(ConfigError.class)
-                .isThrownBy(() -> directives().read("# first\n\n" + line + "\n"))
+                .isThrownBy(() -> read(directives(), "# first\n\n" + line + "\n"))
                 .satisfies(error -> assertThat(error.report("7.2.5"))
                         .isEqualTo(
                                 "\n*** FATAL CONFIG FILE ERROR (Redis 7.2.5) ***\nReading the configuration file, at "
-                                        + "line 3\n>>> '" + line + "'\n" + reason + "\n"));
+                                        + "line 3\n>>> '" + line + "'\n" + reason + "\nThe line is in redis.conf\n"));
+    }
+
+    /** {@code redis-server} 7.2 starts with each of these lines and reports this value. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            value = {
+                "save                              | save | ~~",
+                "save 900 1;save                   | save | ~~",
+                "save;save \"900 1\"                 | save | 900 1",
+                "bind                              | bind | ~~",
+                "latency-tracking-info-percentiles | latency-tracking-info-percentiles | ~~",
+                "replicaof \"127.0.0.1 7000\"        | replicaof | 127.0.0.1 7000",
+                "client-output-buffer-limit;hz 7   | hz | 7",
+                "sentinel;hz 7                     | hz | 7",
+                "list-max-ziplist-entries 512      | list-max-listpack-size | -2",
+                "list-max-ziplist-value x          | list-max-listpack-size | -2",
+                "LUA-replicate-commands no;hz 7    | hz | 7",
+            })
+    void shouldAcceptALineWhenRedisDoes(String lines, String parameter, String value) {
+        read(directives(), lines.replace(';', '\n'));
+
+        assertThat(config.asWritten(parameter)).isEqualTo(value);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, true, CRLF", "UTF-16LE, true, CRLF", "UTF-16BE, false, LF", "UTF-8, false, CR"})
+    void shouldReadTheSameValuesWhenTheEncodingOrLineEndDiffers(String charset, boolean bom, String end)
+            throws IOException {
+        String separator = end.replace("CR", "\r").replace("LF", "\n");
+        String start = bom ? "\uFEFF" : "";
+        Path file = directory.resolve("a.conf");
+        Files.writeString(
+                file, start + "hz 7\n# x\ninclude b.conf\n".replace("\n", separator), Charset.forName(charset));
+        Files.writeString(directory.resolve("b.conf"), start + "requirepass s\u00e9cret", Charset.forName(charset));
+
+        directives().read(file);
+
+        assertThat(config.number(ConfigKey.HZ)).isEqualTo(7);
+        assertThat(config.text(ConfigKey.REQUIREPASS)).isEqualTo("s\u00c3\u00a9cret");
+    }
+
+    @Test
+    void shouldKeepARuleTogetherWhenItIsQuoted() {
+        read(directives(), "user a on \">two words\" '>say \"x\"' \"(~a +get)\"\n");
+
+        assertThat(Rules.split(config.users().get(0)))
+                .containsExactly("a", "on", ">two words", ">say \"x\"", "(~a +get)");
+    }
+
+    @Test
+    void shouldNameTheIncludedFileWhenItHasAnErrorOrFormsACycle() throws IOException {
+        Path top = Files.writeString(directory.resolve("a.conf"), "include b.conf\n");
+        Path included = Files.writeString(directory.resolve("b.conf"), "hz 7\ninclude ./a.conf\n");
+
+        assertThatExceptionOfType(ConfigError.class)
+                .isThrownBy(() -> directives().read(top))
+                .satisfies(error -> assertThat(error.report("7.2.5"))
+                        .endsWith("at line 2\n>>> 'include ./a.conf'\ninclude cycle: " + top + " -> " + included
+                                + " -> " + top + "\nThe line is in " + included + "\n"));
     }
 
     @Test
@@ -132,7 +207,7 @@ class DirectivesTest {
         Files.writeString(
                 directory.resolve("a.conf"), "# f\u00fcr sp\u00e4ter\ntimeout 7\n", StandardCharsets.ISO_8859_1);
         Files.writeString(directory.resolve("b.conf"), "# f\u00fcr sp\u00e4ter\nrequirepass geheimnistr\u00e4ger\n");
-        directives().read("include a.conf\ninclude b.conf\n");
+        read(directives(), "include a.conf\ninclude b.conf\n");
         assertThat(config.number(ConfigKey.TIMEOUT)).isEqualTo(7);
         assertThat(config.password()).isEqualTo("geheimnistr\u00e4ger");
     }
@@ -144,7 +219,7 @@ class DirectivesTest {
                 directory.resolve("a.conf"),
                 "user svc on ~\u00ab* +get\nrequirepass \"\\xab\"\n",
                 StandardCharsets.ISO_8859_1);
-        directives().read("include a.conf\n");
+        read(directives(), "include a.conf\n");
         assertThat(config.users()).containsExactly("svc on ~\u00ab* +get");
         assertThat(config.text(ConfigKey.REQUIREPASS)).isEqualTo("\u00ab");
     }
@@ -152,13 +227,13 @@ class DirectivesTest {
     @Test
     void shouldRefuseAMasterForANodeOfACluster() {
         Directives directives = directives();
-        directives.read("cluster-enabled yes\nreplicaof 127.0.0.1 7000\n");
+        read(directives, "cluster-enabled yes\nreplicaof 127.0.0.1 7000\n");
         assertThatExceptionOfType(ConfigError.class)
                 .isThrownBy(directives::checkTogether)
                 .satisfies(error -> assertThat(error.report("7.2.5"))
                         .isEqualTo("\n*** FATAL CONFIG FILE ERROR (Redis 7.2.5) ***\n"
                                 + "replicaof directive not allowed in cluster mode\n"));
-        directives.read("replicaof no one\n");
+        read(directives, "replicaof no one\n");
         directives.checkTogether();
     }
 
@@ -168,12 +243,13 @@ class DirectivesTest {
             value = {
                 "dir nowhere             | Can't chdir to 'nowhere': No such file or directory",
                 "include missing.conf    | Can't open config file",
+                "dir \"\"                  | No such file or directory",
                 "clutser-enabled yes     | did you mean cluster-enabled?",
                 "loadmodule /x.so        | this server loads no modules",
             })
     void shouldSayMoreThanRedisWhenThatHelps(String line, String reason) {
         assertThatExceptionOfType(ConfigError.class)
-                .isThrownBy(() -> directives().read("# first\n\n" + line + "\n"))
+                .isThrownBy(() -> read(directives(), "# first\n\n" + line + "\n"))
                 .withMessageContaining(reason)
                 .satisfies(error -> assertThat(error.report("7.2.5"))
                         .startsWith("\n*** FATAL CONFIG FILE ERROR (Redis 7.2.5) ***\n")
@@ -194,7 +270,7 @@ class DirectivesTest {
                 "--loglevel=debug"));
 
         assertThat(arguments.files()).containsExactly("a.conf", "b.conf");
-        directives().read(arguments.options());
+        read(directives(), arguments.options());
         assertThat(config.number(ConfigKey.PORT)).isEqualTo(7000);
         assertThat(config.savePoints()).isEmpty();
         assertThat(config.text(ConfigKey.REPLICAOF)).isEqualTo("127.0.0.1 7001");
@@ -203,7 +279,7 @@ class DirectivesTest {
 
     @Test
     void shouldTakeAnOptionWithItsValueInOneWord() {
-        directives().read(Arguments.parse(List.of("--requirepass p=w")).options());
+        read(directives(), Arguments.parse(List.of("--requirepass p=w")).options());
         assertThat(config.text(ConfigKey.REQUIREPASS)).isEqualTo("p=w");
     }
 
@@ -219,7 +295,7 @@ class DirectivesTest {
     })
     void shouldTakeTheWordBehindAnOptionForItsValue(String line, String password) {
         Arguments arguments = Arguments.parse(List.of(line.split(" ")));
-        directives().read(arguments.options().replace("requirepass\n", ""));
+        read(directives(), arguments.options().replace("requirepass\n", ""));
         assertThat(config.number(ConfigKey.PORT)).isEqualTo(7001);
         assertThat(config.text(ConfigKey.REQUIREPASS)).isEqualTo(password);
         assertThat(arguments.reads()).isEqualTo(line.endsWith(" -"));

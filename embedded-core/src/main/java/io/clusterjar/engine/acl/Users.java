@@ -1,6 +1,5 @@
 package io.clusterjar.engine.acl;
 
-import io.clusterjar.base.Bytes;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -69,13 +68,6 @@ public final class Users {
     /** All of them, sorted by name. */
     public Collection<User> all() {
         return Collections.unmodifiableCollection(byName.values());
-    }
-
-    /** The lines of a configuration file that make them anew, as people write them; a user's own text has a char a byte. */
-    public List<String> asWritten() {
-        return byName.values().stream()
-                .map(user -> Bytes.fromUtf8(Bytes.latin1(user.toString())))
-                .toList();
     }
 
     /** The user of that name, if he can come in with this password; else null. */

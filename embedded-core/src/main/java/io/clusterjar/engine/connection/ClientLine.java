@@ -92,6 +92,8 @@ public final class ClientLine {
         add(letters, 'd', session.transaction().dirtyWatch());
         add(letters, 'c', client.isClosing());
         add(letters, 'u', client.wasUnblocked());
+        Stream stream = client.stream();
+        add(letters, 'U', stream != null && stream.remote().isUnixSocket());
         add(letters, 'r', session.readOnly());
         add(letters, 'e', session.noEvict());
         add(letters, 'T', session.noTouch());

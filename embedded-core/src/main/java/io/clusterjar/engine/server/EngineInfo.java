@@ -93,11 +93,15 @@ final class EngineInfo {
                 .add("executable", "clusterjar");
         String file = config.filePath();
         out.add("config_file", file == null ? "" : Bytes.text(Bytes.utf8(file))).add("io_threads_active", 0);
-        if (plain) {
+        if (plain && !config.text(ConfigKey.BIND).isEmpty()) {
             out.add("listener0", listener("tcp", ConfigKey.PORT));
         }
+        String socket = config.path(ConfigKey.UNIXSOCKET);
+        if (!socket.isEmpty()) {
+            out.add("listener1", "name=unix,bind=" + Bytes.text(Bytes.utf8(socket)));
+        }
         if (config.number(ConfigKey.TLS_PORT) != 0) {
-            out.add("listener2", listener("tls", ConfigKey.TLS_PORT)); // 1 is that of Unix sockets
+            out.add("listener2", listener("tls", ConfigKey.TLS_PORT));
         }
     }
 

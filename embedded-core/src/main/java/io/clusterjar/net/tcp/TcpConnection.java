@@ -59,10 +59,17 @@ public final class TcpConnection implements Poller.Channel {
         this.channel = channel;
         this.connecting = connecting;
         this.listener = listener;
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        if (isTcp()) {
+            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        }
         // A connect that completed at once never becomes ready for OP_CONNECT, but its socket is writable.
         int connectOperation = channel.isConnected() ? SelectionKey.OP_WRITE : SelectionKey.OP_CONNECT;
         this.key = poller.register(channel, connecting ? connectOperation : SelectionKey.OP_READ, this);
+    }
+
+    /** Returns false for a Unix domain socket, which has no TCP options. */
+    private boolean isTcp() {
+        return channel.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY);
     }
 
     /** Takes over a connection that was accepted. */
@@ -97,6 +104,9 @@ public final class TcpConnection implements Poller.Channel {
      * @param probes questions without an answer after which the connection ends
      */
     public void keepAlive(long idleMs, long intervalMs, int probes) {
+        if (!isTcp()) {
+            return;
+        }
         try {
             channel.setOption(StandardSocketOptions.SO_KEEPALIVE, idleMs > 0);
             if (idleMs > 0) {

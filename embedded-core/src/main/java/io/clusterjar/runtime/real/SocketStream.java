@@ -21,6 +21,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 import java.util.Objects;
@@ -87,14 +88,10 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
             Naming naming,
             SocketChannel channel)
             throws IOException {
-        SocketStream stream = new SocketStream(
-                host,
-                network,
-                clients,
-                plane,
-                naming,
-                address(channel.getLocalAddress()),
-                address(channel.getRemoteAddress()));
+        Address local = address(channel.getLocalAddress());
+        // The client of a Unix socket has no name, so Redis shows the path for both ends.
+        Address remote = local.isUnixSocket() ? local : address(channel.getRemoteAddress());
+        SocketStream stream = new SocketStream(host, network, clients, plane, naming, local, remote);
         stream.connection = TcpConnection.accepted(host.poller(), channel, stream);
         stream.connected = true;
         stream.begin();
@@ -141,6 +138,9 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
     }
 
     static Address address(SocketAddress socket) {
+        if (socket instanceof UnixDomainSocketAddress unix) {
+            return new Address(unix.getPath().toString(), 0);
+        }
         InetSocketAddress inet = (InetSocketAddress) socket;
         return new Address(IpText.of(inet.getAddress()), inet.getPort());
     }

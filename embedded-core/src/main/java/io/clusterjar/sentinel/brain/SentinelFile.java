@@ -2,6 +2,7 @@ package io.clusterjar.sentinel.brain;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.base.QuotedText;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.Flaw;
 import io.clusterjar.sentinel.brain.SentinelTimes.Name;
 import java.util.ArrayList;
@@ -13,12 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The lines of a configuration file that begin with {@code sentinel}: what a sentinel was told, and what it must not
  * forget. They may stand in any order; options of the sentinel itself count first, then masters, then all about these.
- * Lines are as people write them, and what the sentinel knows has a char for each byte, as what clients say.
+ * Lines have one char per byte, so names and passwords keep their bytes in any encoding.
  */
 public final class SentinelFile {
     private static final int ID_LENGTH = 40;
-    /** What text has in the place of bytes that are none. */
-    private static final char NO_CHARACTER = '\uFFFD';
 
     private static final Set<String> ABOUT_ITSELF = Set.of(
             "announce-ip",
@@ -71,7 +70,8 @@ public final class SentinelFile {
             error = e.text();
         }
         if (!error.isEmpty()) {
-            throw new IllegalArgumentException("sentinel " + written(String.join(" ", words)) + ": " + error);
+            throw new IllegalArgumentException(
+                    "sentinel " + ConfigSource.readable(String.join(" ", words)) + ": " + error);
         }
     }
 
@@ -245,7 +245,7 @@ public final class SentinelFile {
         if (state.sentinelPass != null) {
             lines.add("sentinel sentinel-pass " + word(state.sentinelPass));
         }
-        return lines.stream().map(SentinelFile::written).toList();
+        return lines;
     }
 
     /** In a failover the new master counts as soon as it is one; the old one then stands in its place. */
@@ -295,15 +295,11 @@ public final class SentinelFile {
 
     /** In quotes only where it would not be read back: Redis never writes any, and does not start again then. */
     private static String word(String value) {
-        boolean plain = !value.isEmpty() && written(value).indexOf(NO_CHARACTER) < 0;
+        boolean plain = !value.isEmpty();
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
             plain &= c > ' ' && c != '"' && c != '\'';
         }
         return plain ? value : QuotedText.of(Bytes.latin1(value));
-    }
-
-    private static String written(String text) {
-        return Bytes.fromUtf8(Bytes.latin1(text));
     }
 }

@@ -9,6 +9,7 @@ import io.clusterjar.command.CommandFlag;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
+import io.clusterjar.config.ConfigSource;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.testing.RespText;
@@ -79,7 +80,7 @@ class UsersTest {
         List<String> words = List.of(config.users().get(0).split(" "));
         users.change(words.get(0), words.subList(1, words.size()));
 
-        assertThat(users.asWritten())
+        assertThat(users.all().stream().map(User::toString).map(ConfigSource::readable))
                 .last()
                 .asString()
                 .startsWith("user jos\u00e9 on ")
