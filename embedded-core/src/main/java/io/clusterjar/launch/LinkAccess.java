@@ -4,6 +4,7 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.DryRun;
 import io.clusterjar.net.Address;
+import io.clusterjar.node.RedisResident;
 import io.clusterjar.sentinel.brain.Instance;
 import io.clusterjar.sentinel.brain.MonitoredMaster;
 import io.clusterjar.sentinel.brain.SentinelBrain;
@@ -39,7 +40,7 @@ public final class LinkAccess {
     }
 
     /**
-     * Verifies the links of all embedded replicas and sentinels.
+     * Verifies the links of all replicas and sentinels.
      *
      * @throws RejectedLinkException for the first link that is rejected
      */
@@ -52,6 +53,9 @@ public final class LinkAccess {
                 verifySentinel(member, members);
             } else if (member.kind() == Place.Kind.REDIS) {
                 find(members, member.node().master()).ifPresent(master -> verifyReplica(member, master));
+            } else if (member.kind() == Place.Kind.PROCESS) {
+                find(members, member.facts().masterAddress().orElse(null))
+                        .ifPresent(master -> verifyProcess(member, master));
             }
         }
     }
@@ -67,6 +71,13 @@ public final class LinkAccess {
         if (error == null) {
             error = handshakeError(link, replica.place().config().flag(ConfigKey.CLUSTER_ENABLED));
         }
+        if (error != null) {
+            throw rejected(replica.name() + " cannot replicate from " + master.name(), error, REPLICA_ADVICE);
+        }
+    }
+
+    private static void verifyProcess(Member replica, Member master) {
+        String error = ((RedisResident) master.resident()).replicaRejection();
         if (error != null) {
             throw rejected(replica.name() + " cannot replicate from " + master.name(), error, REPLICA_ADVICE);
         }

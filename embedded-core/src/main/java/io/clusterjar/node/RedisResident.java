@@ -52,6 +52,11 @@ public interface RedisResident extends Resident {
         return execute(words);
     }
 
+    /** For a server process: returns the error with which it would reject the deployment's replicas, or null. */
+    default @Nullable String replicaRejection() {
+        return null;
+    }
+
     /** Runs {@code visit} when a client would have his turn: at once, but where a script keeps others waiting. */
     default void inTurn(Runnable visit) {
         visit.run();

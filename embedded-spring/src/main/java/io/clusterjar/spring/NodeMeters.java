@@ -1,5 +1,6 @@
 package io.clusterjar.spring;
 
+import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.RedisDeployment;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -81,7 +82,7 @@ final class NodeMeters implements MeterBinder {
     }
 
     private static double info(ClusterNode node, String section, String field) {
-        return String.valueOf(node.execute("INFO", section))
+        return String.valueOf(Backstage.administer(node, "INFO", section))
                 .lines()
                 .filter(line -> line.startsWith(field + ":"))
                 .mapToDouble(line -> Double.parseDouble(line.substring(field.length() + 1)))
@@ -111,7 +112,7 @@ final class NodeMeters implements MeterBinder {
 
     /** Over all commands, each of which has a line {@code cmdstat_get:calls=1,usec=25,...}. */
     private static double sum(ClusterNode node, String field) {
-        return String.valueOf(node.execute("INFO", "commandstats"))
+        return String.valueOf(Backstage.administer(node, "INFO", "commandstats"))
                 .lines()
                 .filter(line -> line.startsWith("cmdstat_"))
                 .flatMap(line -> Stream.of(line.substring(line.indexOf(':') + 1).split(",")))

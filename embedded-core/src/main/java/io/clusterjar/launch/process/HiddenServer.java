@@ -7,6 +7,7 @@ import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
 import io.clusterjar.persistence.Disk;
 import io.clusterjar.protocol.Args;
+import io.clusterjar.protocol.RespWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -27,6 +28,7 @@ final class HiddenServer {
     private static final long START_TIMEOUT_NS = 10_000_000_000L;
     private static final int ATTEMPTS = 5;
     private static final int STOP_TIMEOUT_S = 30;
+    private static final int REPLY_TIMEOUT_MS = 10_000;
     private static final int LAST_LINES = 5;
 
     private static final String LOG_FILE = "redis.log";
@@ -121,7 +123,8 @@ final class HiddenServer {
                 directory, LOG_FILE, List.of(processes.binary().toString(), file.toString()));
         process = started;
         Address at = new Address(HOST, clientPort);
-        ServerTalk begun = new ServerTalk(at, config.password(), cluster, processes::traffic);
+        ServerTalk begun =
+                new ServerTalk(at, processes.controlUser().credentials(config, disk), cluster, processes::traffic);
         talk = begun;
         long deadlineNs = System.nanoTime() + START_TIMEOUT_NS;
         while (true) {
@@ -149,7 +152,9 @@ final class HiddenServer {
     }
 
     private String parameters(Parameters more) {
-        List<String> users = config.users().stream().map(user -> "user " + user).toList();
+        List<String> users = processes
+                .controlUser()
+                .addTo(config.users().stream().map(user -> "user " + user).toList());
         List<String> own = new ArrayList<>(List.of(
                 "port " + clientPort,
                 "bind " + HOST,
@@ -234,6 +239,32 @@ final class HiddenServer {
         } catch (UncheckedIOException e) {
             return false;
         }
+    }
+
+    /** Returns the error with which the server rejects a replica that has its own {@code masterauth}, or null. */
+    @Nullable
+    String replicaRejection() {
+        String user = config.asWritten(ConfigKey.MASTERUSER);
+        String password = config.asWritten(ConfigKey.MASTERAUTH);
+        try (Control replica = new Control(new Address(HOST, clientPort))) {
+            replica.patience(REPLY_TIMEOUT_MS);
+            if (password.isEmpty()) {
+                byte[] reply = replica.ask(new byte[][] {RespWriter.request("PING")})[0];
+                if (Bytes.text(reply).startsWith("-NOAUTH")) {
+                    return Bytes.text(reply).substring(1).strip();
+                }
+            } else {
+                replica.ask(user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password});
+            }
+        } catch (Control.Refusal e) {
+            return e.getMessage();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        String name = password.isEmpty() || user.isEmpty() ? "default" : user;
+        Object psync = ask("ACL", "DRYRUN", name, "PSYNC", "?", "-1");
+        boolean canSync = "OK".equals(psync) || !cluster && "OK".equals(ask("ACL", "DRYRUN", name, "SYNC"));
+        return canSync ? null : "NOPERM " + psync;
     }
 
     /** Lets its data and parameters begin anew. */

@@ -192,7 +192,7 @@ final class ProcessNode extends AskedNode {
         if (!aclFileName.isEmpty() && ports.disk().read(aclFileName) == null) {
             byte[] shared = life.readFile(aclFileName);
             if (shared != null) {
-                ports.disk().replace(aclFileName, shared);
+                ports.disk().replace(aclFileName, processes.controlUser().addTo(shared));
             }
         }
     }
@@ -283,6 +283,11 @@ final class ProcessNode extends AskedNode {
         if (server.isRunning()) {
             server.ask("REPLICAOF", master.host(), Integer.toString(master.port()));
         }
+    }
+
+    @Override
+    public @Nullable String replicaRejection() {
+        return server.replicaRejection();
     }
 
     @Override

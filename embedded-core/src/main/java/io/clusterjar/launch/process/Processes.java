@@ -6,6 +6,7 @@ import java.nio.file.Path;
 /** The real servers of one deployment that it starts itself. */
 public final class Processes extends Servers {
     private final Path binary;
+    private final ControlUser controlUser = new ControlUser();
     private int nodes;
     /** Another number whenever somebody was told something: then all may stand otherwise. */
     private long traffic;
@@ -33,6 +34,10 @@ public final class Processes extends Servers {
 
     long traffic() {
         return traffic;
+    }
+
+    ControlUser controlUser() {
+        return controlUser;
     }
 
     Path binary() {

@@ -64,7 +64,7 @@ public final class RunningServers extends Servers {
     ServerTalk talk(Address server, boolean fits) {
         boolean cluster = fits && wanted.flag(ConfigKey.CLUSTER_ENABLED);
         // others reach it past the deployment, so what it said before is never sure to hold
-        return new ServerTalk(server, wanted.password(), cluster, System::nanoTime);
+        return new ServerTalk(server, ServerTalk.defaultCredentials(wanted), cluster, System::nanoTime);
     }
 
     boolean mayChange() {

@@ -1,5 +1,6 @@
 package io.clusterjar.launch.process;
 
+import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.RespWriter;
@@ -39,7 +40,7 @@ final class ServerTalk {
     private static final byte[] PING = RespWriter.request("PING");
 
     private final Address server;
-    private final String password;
+    private final List<String> credentials;
     private final boolean cluster;
     private final LongSupplier traffic;
 
@@ -56,14 +57,19 @@ final class ServerTalk {
     /**
      * Says nothing yet.
      *
-     * @param password of its default user, or empty
+     * @param credentials the arguments of {@code AUTH}, or none
      * @param traffic another number whenever all may stand otherwise
      */
-    ServerTalk(Address server, String password, boolean cluster, LongSupplier traffic) {
+    ServerTalk(Address server, List<String> credentials, boolean cluster, LongSupplier traffic) {
         this.server = server;
-        this.password = password;
+        this.credentials = credentials;
         this.cluster = cluster;
         this.traffic = traffic;
+    }
+
+    /** Returns the arguments of {@code AUTH} for the default user. They are empty without {@code requirepass}. */
+    static List<String> defaultCredentials(ServerConfig config) {
+        return config.password().isEmpty() ? List.of() : List.of(config.password());
     }
 
     /** Connects; fails when it does not answer, or wants another password. */
@@ -156,8 +162,9 @@ final class ServerTalk {
             open = new Control(server);
             try {
                 open.patience(patienceMs);
-                if (!password.isEmpty()) {
-                    open.ask("AUTH", password);
+                if (!credentials.isEmpty()) {
+                    open.ask(Stream.concat(Stream.of("AUTH"), credentials.stream())
+                            .toArray(String[]::new));
                 }
                 open.ask("PING");
                 if (cluster) {
