@@ -126,6 +126,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         config.tolerate(false);
         config.onChange(ConfigKey.LOGLEVEL, this::followLogLevel);
         followLogLevel();
+        ClientLimit.enforce(config, ClientLimit.maxOpenFiles(), log);
         int port = config.integer(config.integer(ConfigKey.PORT) == 0 ? ConfigKey.TLS_PORT : ConfigKey.PORT);
         if (!ClientDoors.listensOnTcp(config)) {
             if (config.text(ConfigKey.UNIXSOCKET).isEmpty()) {
