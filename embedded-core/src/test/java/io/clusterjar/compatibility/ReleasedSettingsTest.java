@@ -1,0 +1,102 @@
+package io.clusterjar.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.NodeEngine;
+import io.clusterjar.StartFailedException;
+import io.clusterjar.simulation.Simulation;
+import io.clusterjar.testing.OtherJvm;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The released system properties and environment variables keep their names and their effect. */
+class ReleasedSettingsTest {
+    private EmbeddedRedis external;
+
+    @TempDir
+    Path timelines;
+
+    @BeforeEach
+    void startExternalServer() {
+        external = EmbeddedRedis.builder()
+                .engine(NodeEngine.EMBEDDED)
+                .password("secret")
+                .start();
+        external.master().execute("SET", "key", "kept");
+    }
+
+    @AfterEach
+    void stopExternalServer() {
+        external.close();
+    }
+
+    @Test
+    void shouldApplyEverySettingWhenItIsASystemProperty() throws Exception {
+        assertApplied(
+                Map.of("CLUSTERJAR_SEED", "99"), // The property takes precedence.
+                "-Dclusterjar.seed=17",
+                "-Dclusterjar.engine=external",
+                "-Dclusterjar.external=" + external.master().address(),
+                "-Dclusterjar.external.password=secret",
+                "-Dclusterjar.external.data=keep",
+                "-Dclusterjar.redis-server=no-such-program");
+    }
+
+    @Test
+    void shouldApplyEverySettingWhenItIsAnEnvironmentVariable() throws Exception {
+        assertApplied(Map.of(
+                "CLUSTERJAR_SEED", "17",
+                "CLUSTERJAR_ENGINE", "external",
+                "CLUSTERJAR_EXTERNAL", external.master().address(),
+                "CLUSTERJAR_EXTERNAL_PASSWORD", "secret",
+                "CLUSTERJAR_EXTERNAL_DATA", "keep",
+                "CLUSTERJAR_REDIS_SERVER", "no-such-program"));
+    }
+
+    private void assertApplied(Map<String, String> environment, String... properties)
+            throws IOException, InterruptedException {
+        List<String> options = new ArrayList<>(List.of(properties));
+        options.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dclusterjar.timeline.directory=" + timelines));
+        Process process = OtherJvm.start(environment, System.getProperty("java.home"), options, Program.class);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).contains("EXTERNAL has kept", "no-such-program", "-Dclusterjar.seed=17");
+        assertThat(timelines).isDirectoryRecursivelyContaining("glob:**.html");
+    }
+
+    /** Prints the effect of each setting. */
+    public static final class Program {
+        public static void main(String[] args) {
+            try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
+                System.out.println(redis.engine() + " has " + redis.master().execute("GET", "key"));
+            }
+            try {
+                EmbeddedRedis.builder().engine(NodeEngine.PROCESS).start().close();
+            } catch (StartFailedException e) {
+                System.out.println(e.getMessage());
+            }
+            try {
+                Simulation.of(EmbeddedRedis.builder().engine(NodeEngine.EMBEDDED))
+                        .duration(Duration.ofSeconds(1))
+                        .workload(run -> run.fail("always", "fails on purpose"))
+                        .run()
+                        .assertPassed();
+            } catch (AssertionError e) {
+                System.out.println(e.getMessage());
+            }
+        }
+
+        private Program() {}
+    }
+}

@@ -1,0 +1,81 @@
+package io.clusterjar.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.EmbeddedRedis;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+
+/** The released Spring properties and meters keep their names, their defaults and their effect. */
+class ReleasedPropertiesTest {
+    @Test
+    void shouldStartOneNodeWhenMastersIsNotSet(@TempDir Path directory) throws IOException {
+        int port = freePort();
+        try (ConfigurableApplicationContext context = run(
+                "clusterjar.enabled=true",
+                "clusterjar.port=" + port,
+                "clusterjar.directory=" + directory,
+                "clusterjar.password=secret",
+                "clusterjar.config.maxmemory-policy=allkeys-lru")) {
+            EmbeddedRedis redis = context.getBean(EmbeddedRedis.class);
+            Environment environment = context.getEnvironment();
+
+            assertThat(redis.addresses()).containsExactly("127.0.0.1:" + port);
+            assertThat(redis.password()).isEqualTo("secret");
+            assertThat(redis.master().execute("CONFIG", "GET", "maxmemory-policy"))
+                    .isEqualTo(List.of("maxmemory-policy", "allkeys-lru"));
+            assertThat(directory.resolve("node-1")).isDirectory();
+            assertThat(environment.getProperty("spring.data.redis.host")).isEqualTo("127.0.0.1");
+            assertThat(environment.getProperty("spring.data.redis.port", Integer.class))
+                    .isEqualTo(port);
+            assertThat(environment.getProperty("spring.data.redis.password")).isEqualTo("secret");
+        }
+    }
+
+    @Test
+    void shouldStartAClusterWhenMastersIsSet() {
+        try (ConfigurableApplicationContext context =
+                run("clusterjar.enabled=true", "clusterjar.masters=3", "clusterjar.replicas=1")) {
+            EmbeddedCluster cluster = context.getBean(EmbeddedCluster.class);
+            SimpleMeterRegistry registry = new SimpleMeterRegistry();
+            context.getBean(MeterBinder.class).bindTo(registry);
+
+            assertThat(cluster.masters()).hasSize(3);
+            assertThat(cluster.replicas()).hasSize(3);
+            assertThat(context.getEnvironment().getProperty("spring.data.redis.cluster.nodes"))
+                    .isEqualTo(String.join(",", cluster.addresses()));
+            assertThat(registry.getMeters())
+                    .extracting(meter -> meter.getId().getName())
+                    .contains(
+                            "clusterjar.clients",
+                            "clusterjar.commands",
+                            "clusterjar.epoch",
+                            "clusterjar.keys",
+                            "clusterjar.memory.used",
+                            "clusterjar.replication.lag");
+        }
+    }
+
+    private static ConfigurableApplicationContext run(String... properties) {
+        return new SpringApplicationBuilder(SampleApplication.class)
+                .properties(properties)
+                .run();
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}
