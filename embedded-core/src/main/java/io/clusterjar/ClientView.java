@@ -12,13 +12,13 @@ import java.util.Objects;
  * and whatever names nodes to it, such as redirects, {@code CLUSTER SLOTS} or {@code INFO}, names these addresses. So
  * faults can concern this client and no other, and two clients can stand on two sides of a partition.
  *
- * <p>It belongs to whoever knows its name, so nobody closes it: it ends with its deployment.
+ * <p>All callers that use the same name share one view. It ends with its deployment and need not be closed.
  *
  * <p>Give {@link #addresses()} to a real client for its start; the rest it learns from the nodes.
  *
  * @since 0.1.0
  */
-public final class ClientView implements Endpoint {
+public final class ClientView implements Endpoint, AutoCloseable {
     private final RedisDeployment deployment;
     private final String name;
     private final ViewPorts view;
@@ -96,6 +96,19 @@ public final class ClientView implements Endpoint {
         }
         throw new ClusterjarException(
                 deployment.launcher().name() + " lives in real time: connect a socket of your own to addresses()");
+    }
+
+    /**
+     * Frees the ports of this view. Open connections stay open, and the next {@link RedisDeployment#clientView} call
+     * with this name creates a new view. Does nothing if the view or its deployment is already closed.
+     *
+     * @deprecated Remove the call: a view ends with its deployment.
+     * @since 0.1.0
+     */
+    @Deprecated(since = "0.1.0")
+    @Override
+    public void close() {
+        deployment.views().remove(this, view);
     }
 
     @Override

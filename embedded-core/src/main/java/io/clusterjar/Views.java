@@ -41,6 +41,17 @@ final class Views {
         return new ClientView(deployment, name, ports);
     }
 
+    /** Closes the ports of a view and forgets it, unless that has happened before. */
+    void remove(ClientView view, ViewPorts ports) {
+        if (!deployment.launcher().isClosed()) {
+            Behind.atSafepoint(deployment.launcher(), () -> {
+                if (views.remove(view.name(), view)) {
+                    ports.close();
+                }
+            });
+        }
+    }
+
     /** Every client stands alone again. */
     void placeAlone() {
         views.values().forEach(ClientView::placeAlone);

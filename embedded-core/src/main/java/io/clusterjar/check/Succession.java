@@ -33,6 +33,18 @@ public record Succession(
         Objects.requireNonNull(successor, "successor");
     }
 
+    /**
+     * Creates a succession that no operator ordered.
+     *
+     * @deprecated Use {@link #promotion}, {@link #emptyRestart} or the canonical constructor.
+     * @since 0.1.0
+     */
+    @Deprecated(since = "0.1.0")
+    public Succession(
+            long atNs, String master, String successor, long offsetBytes, String history, Duration stoodStill) {
+        this(atNs, master, successor, offsetBytes, history, stoodStill, false);
+    }
+
     /** A replica was promoted. */
     public static Succession promotion(long atNs, String master, String replica, long offsetBytes) {
         Objects.requireNonNull(master, "master");

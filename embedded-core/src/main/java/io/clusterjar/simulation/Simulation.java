@@ -207,6 +207,22 @@ public final class Simulation {
     }
 
     /**
+     * Selects {@code count} consecutive seeds, starting with {@code first}.
+     *
+     * @param count 1 or more
+     * @deprecated Use {@link #seedRange}, which takes the last seed instead of a count.
+     * @since 0.1.0
+     */
+    @Deprecated(since = "0.1.0")
+    public Simulation seeds(long first, long count) {
+        if (count < 1 || first > Long.MAX_VALUE - (count - 1)) {
+            throw new IllegalArgumentException(
+                    "count=" + count + " must be 1 or more, and the seeds from first=" + first + " must fit a long");
+        }
+        return seedRange(first, first + (count - 1));
+    }
+
+    /**
      * Which seeds {@link #run} runs.
      *
      * @param seeds numbers and ranges, as in {@code "1..100"} or {@code "7, 100..120"}; {@value Seeds#MAX_NAMED} at

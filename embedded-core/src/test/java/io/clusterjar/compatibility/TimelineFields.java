@@ -2,6 +2,7 @@ package io.clusterjar.compatibility;
 
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.Fault;
 import io.clusterjar.timeline.EventKind;
 import io.clusterjar.timeline.JsonLines;
 import io.clusterjar.timeline.Recorder;
@@ -57,8 +58,9 @@ final class TimelineFields {
                 .replicasPerMaster(1)
                 .nodeTimeout(Duration.ofSeconds(1))
                 .startStepped(1)) {
-            cluster.timeline().client("application");
-            cluster.network().partition(cluster.node(0), cluster.node(1)).close();
+            Fault partition = cluster.network().partition(cluster.node(0), cluster.clientView("application"));
+            cluster.clock().advance(Duration.ofMillis(100));
+            partition.close();
             ClusterNode master = cluster.masterOf("key");
             cluster.network().isolate(master);
             cluster.clock().advance(Duration.ofSeconds(10));
@@ -69,8 +71,9 @@ final class TimelineFields {
     private static String everyEventKind() {
         Recorder recorder = new Recorder("events", null, () -> 0, () -> 0);
         TimelineLane lane = recorder.lane("node-1", TimelineLane.Type.NODE);
+        TimelineLane other = recorder.lane("application", TimelineLane.Type.CLIENT);
         for (EventKind kind : EventKind.values()) {
-            recorder.record(kind, lane, lane, "text");
+            recorder.record(kind, lane, other, "text");
         }
         return JsonLines.of(recorder.recording());
     }
