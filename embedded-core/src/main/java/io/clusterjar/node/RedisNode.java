@@ -107,6 +107,7 @@ public final class RedisNode implements RedisResident {
         this.trace = trace;
         haveOneDatabaseInACluster();
         engine = new Engine(new Engine.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory()), config);
+        engine.setLog(trace);
         DATA_COMMANDS.forEach(engine::add);
         child = new Child(engine, config);
         loading = new Loading(engine, config);

@@ -1,14 +1,11 @@
 package io.clusterjar.replication;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Words;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.engine.Pauses;
 import io.clusterjar.net.Address;
 import io.clusterjar.protocol.Args;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * (<a href="https://redis.io/docs/latest/commands/failover/">FAILOVER</a>).
  */
 final class Failover {
-    private static final Logger LOG = LazyLogger.of(Failover.class);
     /** So often it is looked whether time is up, and a replica is tried again that cannot be reached. */
     static final long PERIOD_MS = 100;
 
@@ -65,7 +61,7 @@ final class Failover {
             if (state == State.NONE) {
                 throw new CommandError("ERR No failover in progress.");
             }
-            abort("it was called off");
+            abort("Failover manually aborted");
             return;
         }
         String host = null;
@@ -122,6 +118,7 @@ final class Failover {
             }
         }
         target = to;
+        log("FAILOVER requested to " + targetName() + ".");
         forced = force;
         endMs = timeoutMs == 0 ? 0 : replication.nowMs() + timeoutMs;
         state = State.WAITS;
@@ -157,10 +154,13 @@ final class Failover {
         Address ready = caughtUp();
         if (ready == null && endMs > 0 && replication.nowMs() >= endMs) {
             if (!forced) {
-                abort("no replica has caught up in time");
+                abort("Replica never caught up before timeout");
                 return;
             }
+            log("FAILOVER to " + target + " time out exceeded, failing over.");
             ready = target;
+        } else if (ready != null) {
+            log("Failover target " + ready + " is synced, failing over.");
         }
         if (ready != null) {
             target = ready;
@@ -192,12 +192,20 @@ final class Failover {
         if (state == State.NONE) {
             return;
         }
-        LOG.log(Level.WARNING, "the failover to " + (target == null ? "any replica" : target) + " is given up: " + why);
+        log("FAILOVER to " + targetName() + " aborted: " + why);
         boolean ran = state == State.RUNS;
         end();
         if (ran) {
             replication.becomeMaster();
         }
+    }
+
+    private String targetName() {
+        return target == null ? "any replica" : target.toString();
+    }
+
+    private void log(String text) {
+        replication.engine().log().notice(text);
     }
 
     private void end() {

@@ -1,8 +1,11 @@
 package io.clusterjar.replication;
 
 import io.clusterjar.base.LazyLogger;
+import io.clusterjar.base.NodeLog;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.client.RespLink;
+import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
 import io.clusterjar.net.CloseCause;
 import io.clusterjar.net.Door;
@@ -35,6 +38,9 @@ final class MasterLink implements StreamHandler {
     /** Longest line of the handshake. */
     static final int MAX_LINE_BYTES = 1024;
 
+    /** Start of the reason for a link that ended because the master rejected {@code AUTH}. */
+    static final String AUTH_FAILED = "Unable to AUTH to MASTER: ";
+
     /** What the link is about. */
     enum State {
         /** The stream is being opened. */
@@ -62,27 +68,13 @@ final class MasterLink implements StreamHandler {
 
     /** What the link needs to know of its node, and whom it tells what happened. */
     interface Owner {
-        /** User name for AUTH, empty for the default user. */
-        String masterUser();
-
-        /** Password for AUTH, empty for none. */
-        String masterAuth();
-
-        /** Whether masters are reached by TLS. */
-        default boolean usesTls() {
-            return false;
-        }
+        /** The node's parameters. */
+        ServerConfig config();
 
         /** Whether the master is asked to take over the role from this node. */
         default boolean handsOver() {
             return false;
         }
-
-        /** The port to announce. */
-        int announcedPort();
-
-        /** The address to announce, empty for none. */
-        String announcedIp();
 
         /** {@code PSYNC}'s first argument: the history to continue, or {@code ?}. */
         String historyId();
@@ -119,11 +111,14 @@ final class MasterLink implements StreamHandler {
         /** Whether some of them wait for a script to end: they would be gone with the link. */
         boolean holdsCommands();
 
-        /** The link is lost; {@code why} is for the log. */
+        /** The link is lost. {@code why} is a log line, or empty if there is nothing to add. */
         void onLost(String why);
 
         /** There was no memory in the midst of something: waits a while for some. */
         default void awaitMemory() {}
+
+        /** The node's log. */
+        NodeLog log();
 
         /** Wall time. */
         long nowMs();
@@ -170,7 +165,8 @@ final class MasterLink implements StreamHandler {
         this.owner = owner;
         this.master = master;
         this.lastIoMs = owner.nowMs();
-        Door door = new Door(master, StreamPlane.REPLICATION, owner.usesTls() ? Transport.TLS : Transport.TCP);
+        boolean tls = owner.config().flag(ConfigKey.TLS_REPLICATION);
+        Door door = new Door(master, StreamPlane.REPLICATION, tls ? Transport.TLS : Transport.TCP);
         this.talk = new RespLink(handler -> net.connect(door, this), new Talk());
         this.stream = talk.stream();
     }
@@ -279,7 +275,7 @@ final class MasterLink implements StreamHandler {
 
     @Override
     public void onClose(Stream closed, CloseCause cause) {
-        String why = "link to master " + master + " ended while " + state.label() + ": " + cause;
+        String why = loading ? "" : MasterLinkLog.closed(state, cause);
         if (loading || owner.holdsCommands()) {
             lostMeanwhile = why; // with what is here already, the next link can go on where this one ended
         } else if (state != State.CLOSED) {
@@ -384,45 +380,63 @@ final class MasterLink implements StreamHandler {
                                 || error.code().equals("NOPERM")
                                 || error.text().startsWith("ERR operation not permitted"));
         if (!alive) {
-            drop("master " + master + " answered PING with: " + reply);
+            drop("Error reply to PING from master: '" + text(reply) + "'");
             return;
         }
-        if (!owner.masterAuth().isEmpty()) {
-            String user = owner.masterUser();
-            String[] words = user.isEmpty()
-                    ? new String[] {"AUTH", owner.masterAuth()}
-                    : new String[] {"AUTH", user, owner.masterAuth()};
+        owner.log().progress("Master replied to PING, replication can continue...");
+        String password = owner.config().text(ConfigKey.MASTERAUTH);
+        if (!password.isEmpty()) {
+            String user = owner.config().text(ConfigKey.MASTERUSER);
+            String[] words = user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password};
             ask(this::onAuthReply, words);
         }
         // An error to one of these comes from an old master that does not know the option.
-        ask(option -> {}, "REPLCONF", "listening-port", Integer.toString(owner.announcedPort()));
-        if (!owner.announcedIp().isEmpty()) {
-            ask(option -> {}, "REPLCONF", "ip-address", owner.announcedIp());
+        ask(option -> {}, "REPLCONF", "listening-port", Integer.toString(announcedPort()));
+        String ip = owner.config().text(ConfigKey.REPLICA_ANNOUNCE_IP);
+        if (!ip.isEmpty()) {
+            ask(option -> {}, "REPLCONF", "ip-address", ip);
         }
         ask(option -> ask(this::onPsyncReply, psync()), "REPLCONF", "capa", "eof", "capa", "psync2");
+    }
+
+    private int announcedPort() {
+        ServerConfig config = owner.config();
+        int announced = config.integer(ConfigKey.REPLICA_ANNOUNCE_PORT);
+        boolean tls = config.flag(ConfigKey.TLS_REPLICATION) && config.integer(ConfigKey.TLS_PORT) != 0;
+        return announced != 0 ? announced : config.integer(tls ? ConfigKey.TLS_PORT : ConfigKey.PORT);
     }
 
     private String[] psync() {
         hasAsked = true;
         String next = Long.toString(owner.nextOffset());
+        owner.log()
+                .progress(
+                        owner.nextOffset() < 0
+                                ? "Partial resynchronization not possible (no cached master)"
+                                : "Trying a partial resynchronization (request " + owner.historyId() + ":" + next
+                                        + ").");
         return owner.handsOver()
                 ? new String[] {"PSYNC", owner.historyId(), next, "FAILOVER"}
                 : new String[] {"PSYNC", owner.historyId(), next};
     }
 
     private void onAuthReply(RespValue reply) {
-        if (reply instanceof RespValue.ErrorReply error) {
-            drop("master " + master + " refused AUTH: " + error.text());
+        if (reply instanceof RespValue.ErrorReply) {
+            drop(AUTH_FAILED + text(reply));
         }
     }
 
     private void onPsyncReply(RespValue reply) {
         byte[] rest = talk.handOver();
-        synchronise(
-                reply instanceof RespValue.Status status
-                        ? status.text()
-                        : reply instanceof RespValue.ErrorReply error ? "-" + error.text() : "");
+        synchronise(text(reply));
         onData(stream, rest, 0, rest.length);
+    }
+
+    /** Returns the text of a status, or of an error with its leading {@code -}. Empty for any other reply. */
+    private static String text(RespValue reply) {
+        return reply instanceof RespValue.Status status
+                ? status.text()
+                : reply instanceof RespValue.ErrorReply error ? "-" + error.text() : "";
     }
 
     private void synchronise(String text) {
@@ -436,9 +450,10 @@ final class MasterLink implements StreamHandler {
                 masterOffset = -1;
             }
             if (masterOffset < 0 || masterOffset > RdbInfo.MAX_OFFSET_BYTES) {
-                drop("master " + master + " gave no offset: " + text);
+                drop("Master replied with wrong +FULLRESYNC syntax: " + text);
                 return;
             }
+            owner.log().progress("Full resync from master: " + masterId + ":" + masterOffset);
             state = State.TRANSFER;
             owner.onFullSynchronisation();
         } else if (first.equals("CONTINUE")) {
@@ -448,10 +463,17 @@ final class MasterLink implements StreamHandler {
             owner.onContinue(newId);
             owner.onConnected();
         } else if (text.startsWith("-NOMASTERLINK") || text.startsWith("-LOADING")) {
-            drop("master " + master + " cannot serve yet: " + text);
+            owner.log().notice("Master is currently unable to PSYNC but should be in the future: " + text);
+            drop("");
         } else if (owner.handsOver()) {
-            drop(master + " will not take over: " + text);
+            drop("Unexpected reply to PSYNC from master: " + text);
         } else {
+            if (text.startsWith("-ERR")) {
+                owner.log().notice("Master does not support PSYNC or is in error state (reply: " + text + ")");
+            } else {
+                owner.log().fault("Unexpected reply to PSYNC from master: " + text);
+            }
+            owner.log().notice("Retrying with SYNC...");
             plainSync = true;
             state = State.TRANSFER;
             owner.onFullSynchronisation();
@@ -461,14 +483,24 @@ final class MasterLink implements StreamHandler {
     }
 
     private void onSnapshotHead(String text) {
+        if (text.startsWith("-")) {
+            drop("MASTER aborted replication with an error: " + text.substring(1));
+            return;
+        }
         try {
             Incoming announced = Incoming.announced(text, owner.spool());
             incoming = announced;
+            owner.log()
+                    .progress("MASTER <-> REPLICA sync: receiving "
+                            + (announced.isMarked()
+                                    ? "streamed RDB from master with EOF"
+                                    : announced.lengthBytes() + " bytes from master"));
             if (announced.isComplete()) {
                 complete(announced);
             }
         } catch (NumberFormatException e) {
-            drop("bad protocol from master " + master + ", the first byte is not '$': " + text);
+            drop("Bad protocol from MASTER, the first byte is not '$' (we received '" + text
+                    + "'), are you sure the host and port are right?");
         }
     }
 
@@ -481,7 +513,8 @@ final class MasterLink implements StreamHandler {
         try {
             used = receiving.receive(bytes, from, end - from);
         } catch (UncheckedIOException e) {
-            drop("the snapshot of master " + master + " cannot be kept: " + e.getMessage());
+            drop("Write error or short write writing to the DB dump file needed for "
+                    + "MASTER <-> REPLICA synchronization: " + e.getMessage());
             return end - from;
         }
         if (receiving.isComplete()) {
@@ -512,7 +545,7 @@ final class MasterLink implements StreamHandler {
         loading = false;
         lastIoMs = owner.nowMs();
         if (!successfully) {
-            drop("the snapshot of master " + master + " cannot be loaded");
+            drop(""); // the owner has logged why
             return;
         }
         state = State.CONNECTED;

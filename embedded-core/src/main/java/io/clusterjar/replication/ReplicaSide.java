@@ -1,6 +1,7 @@
 package io.clusterjar.replication;
 
 import io.clusterjar.base.LazyLogger;
+import io.clusterjar.base.NodeLog;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
@@ -25,6 +26,7 @@ final class ReplicaSide implements MasterLink.Owner {
 
     private final Replication replication;
     private final Net net;
+    private final MasterLinkLog lines;
     private @Nullable Address master;
     private @Nullable MasterLink link;
     private @Nullable Connection applier;
@@ -39,6 +41,7 @@ final class ReplicaSide implements MasterLink.Owner {
     ReplicaSide(Replication replication, Net net) {
         this.replication = replication;
         this.net = net;
+        lines = new MasterLinkLog(replication.engine());
     }
 
     boolean isReplica() {
@@ -120,7 +123,7 @@ final class ReplicaSide implements MasterLink.Owner {
     /** Connects to the master, if there is one and the node takes part already. */
     void begin() {
         if (link == null && replication.takesPart()) {
-            connect();
+            connect(false);
         }
     }
 
@@ -142,6 +145,7 @@ final class ReplicaSide implements MasterLink.Owner {
     }
 
     private void endLink() {
+        lines.lost("", isLinkUp());
         MasterLink current = link;
         link = null;
         if (current != null) {
@@ -153,9 +157,10 @@ final class ReplicaSide implements MasterLink.Owner {
         resetStream();
     }
 
-    private void connect() {
+    private void connect(boolean wasInSync) {
         Address to = master;
         if (to != null) {
+            lines.connecting(to, wasInSync);
             link = new MasterLink(this, net, to);
         }
     }
@@ -181,15 +186,14 @@ final class ReplicaSide implements MasterLink.Owner {
         }
         MasterLink current = link;
         if (current == null) {
-            connect();
+            connect(false);
             return;
         }
         if (current.isLoading()) {
             current.sendSign();
         } else if (nowMs - current.lastIoMs() > replication.config().number(ConfigKey.REPL_TIMEOUT) * 1000
                 && !holdsCommands()) {
-            current.drop("master " + current.master() + " timed out while "
-                    + current.state().label());
+            current.drop(MasterLinkLog.timedOut(current.state()));
         } else if (current.state() == MasterLink.State.CONNECTED) {
             acknowledge();
         }
@@ -213,36 +217,13 @@ final class ReplicaSide implements MasterLink.Owner {
     // ---- what the link tells
 
     @Override
-    public String masterUser() {
-        return replication.config().text(ConfigKey.MASTERUSER);
-    }
-
-    @Override
-    public String masterAuth() {
-        return replication.config().text(ConfigKey.MASTERAUTH);
-    }
-
-    @Override
-    public boolean usesTls() {
-        return replication.config().flag(ConfigKey.TLS_REPLICATION);
+    public ServerConfig config() {
+        return replication.config();
     }
 
     @Override
     public boolean handsOver() {
         return replication.failover().state() == Failover.State.RUNS;
-    }
-
-    @Override
-    public int announcedPort() {
-        ServerConfig config = replication.config();
-        int announced = config.integer(ConfigKey.REPLICA_ANNOUNCE_PORT);
-        boolean tls = config.flag(ConfigKey.TLS_REPLICATION) && config.integer(ConfigKey.TLS_PORT) != 0;
-        return announced != 0 ? announced : config.integer(tls ? ConfigKey.TLS_PORT : ConfigKey.PORT);
-    }
-
-    @Override
-    public String announcedIp() {
-        return replication.config().text(ConfigKey.REPLICA_ANNOUNCE_IP);
     }
 
     @Override
@@ -259,8 +240,10 @@ final class ReplicaSide implements MasterLink.Owner {
     public void onContinue(@Nullable String newId) {
         replication.failover().succeeded();
         ReplicationHistory history = replication.history();
-        if (newId != null && !newId.equalsIgnoreCase(history.id())) {
-            history.renamed(newId);
+        String changedId = history.id().equalsIgnoreCase(newId) ? null : newId;
+        lines.continued(changedId);
+        if (changedId != null) {
+            history.renamed(changedId);
             replication.replicas().disconnectAll();
         }
         if (history.backlog() == null) {
@@ -288,9 +271,10 @@ final class ReplicaSide implements MasterLink.Owner {
             replication.replicas().disconnectAll();
             replication.history().closeBacklog(); // nor can theirs, even if the snapshot cannot be loaded
         }
+        lines.loading(manner == Loading.Manner.IN_PLACE);
         replication.loader().begin(rdb, manner, true, (loaded, failure) -> {
             if (failure != null) {
-                LOG.log(Level.WARNING, "the snapshot of the master cannot be loaded: " + failure);
+                log().warning("Failed trying to load the MASTER synchronization DB: " + failure);
                 whenLoaded.onLoaded(false);
                 return;
             }
@@ -300,6 +284,7 @@ final class ReplicaSide implements MasterLink.Owner {
             streamDb = SnapshotLoading.streamDatabase(replication, loaded);
             fullSyncs++;
             canContinue = id != null;
+            lines.loaded();
             whenLoaded.onLoaded(true);
         });
     }
@@ -340,7 +325,7 @@ final class ReplicaSide implements MasterLink.Owner {
             canContinue &= !ended.lostTrack(); // the same bytes would be of no more use
         }
         if (current != null) {
-            current.drop("the stream of master " + master + " cannot be applied");
+            current.drop("");
         }
     }
 
@@ -408,24 +393,29 @@ final class ReplicaSide implements MasterLink.Owner {
     public void onLost(String why) {
         boolean wasInSync = canContinue && link != null && link.wasConnected();
         boolean wasAsked = link != null && link.hasAsked();
+        lines.lost(why, link != null && link.wasConnected());
         link = null;
         resetStream();
-        LOG.log(Level.DEBUG, why);
         if (handsOver()) {
             if (wasAsked) {
-                replication.failover().abort(why);
+                replication.failover().abort("Failover target rejected psync request");
             } else { // somebody may bring the other back, or call it off
                 replication.engine().timers().after(Failover.PERIOD_MS, this::begin);
             }
         } else if (wasInSync) {
             lostAtMs = replication.nowMs();
-            connect();
+            connect(true);
         }
     }
 
     @Override
     public void awaitMemory() {
         replication.engine().memory().await();
+    }
+
+    @Override
+    public NodeLog log() {
+        return replication.engine().log();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.clusterjar.replication;
 
+import io.clusterjar.base.NodeLog;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Words;
 import io.clusterjar.config.ConfigKey;
@@ -40,6 +41,9 @@ final class Replicas {
         links.add(link);
         connection.onClosed(() -> {
             links.remove(link);
+            if (link.state() != ReplicaLink.State.ANNOUNCED) {
+                log().progress("Connection with replica " + link.address() + " lost.");
+            }
             link.transferred();
             transfers.left(link);
             if (link.gotSnapshot() && link.usesPsync() && !link.snapshotOnly()) {
@@ -160,6 +164,8 @@ final class Replicas {
         replication.flush();
         ReplicationHistory history = replication.history();
         if (history.canContinue(id, from)) {
+            log().progress("Partial resynchronization request from " + link.address() + " accepted. Sending "
+                    + (history.offset() + 1 - from) + " bytes of backlog starting from offset " + from + ".");
             replication.engine().stats().syncPartialOk++;
             link.sendLine(link.capableOfPsync2() ? "+CONTINUE " + history.id() + "\r\n" : "+CONTINUE\r\n");
             Backlog backlog = history.backlog();
@@ -173,7 +179,36 @@ final class Replicas {
         if (!id.startsWith("?")) {
             replication.engine().stats().syncPartialErr++;
         }
+        log().progress(whyFullResync(link, id, from));
         requestSnapshot(link);
+    }
+
+    private String whyFullResync(ReplicaLink link, String id, long from) {
+        ReplicationHistory history = replication.history();
+        if (id.startsWith("?")) {
+            return "Full resync requested by replica " + link.address();
+        }
+        boolean current = id.equalsIgnoreCase(history.id());
+        if (!current && !id.equalsIgnoreCase(history.previousId())) {
+            return "Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '" + id
+                    + "', my replication IDs are '" + history.id() + "' and '" + history.previousId() + "')";
+        }
+        if (!current && from > history.previousUpTo()) {
+            return "Partial resynchronization not accepted: Requested offset for second ID was " + from
+                    + ", but I can reply up to " + history.previousUpTo();
+        }
+        return "Unable to partial resync with replica " + link.address() + " for lack of backlog (Replica request was: "
+                + from + ").";
+    }
+
+    /** Ends the full resynchronization of a replica, which now receives the replication stream. */
+    void finishFullResync(ReplicaLink link) {
+        link.goesOnline(replication.nowMs());
+        log().progress("Synchronization with replica " + link.address() + " succeeded");
+    }
+
+    private NodeLog log() {
+        return replication.engine().log();
     }
 
     /** The replica needs everything. */
@@ -254,7 +289,7 @@ final class Replicas {
         link.acknowledged(offset, replication.nowMs());
         replication.failover().check();
         if (link.state() == ReplicaLink.State.TRANSFER && link.transfer() == null) {
-            link.goesOnline(replication.nowMs());
+            finishFullResync(link);
         }
         replication.waiters().check();
     }
@@ -285,6 +320,8 @@ final class Replicas {
         // While it loads a snapshot it sends empty lines. Who said SYNC never acknowledges anything.
         long heardMs = Math.max(link.ackTimeMs(), link.connection().lastActiveMs());
         if (link.usesPsync() && nowMs - heardMs > timeoutMs) {
+            log().fault("Disconnecting timedout replica (" + (link.isOnline() ? "streaming" : "full") + " sync): "
+                    + link.address());
             link.connection().kill();
         } else {
             replication.engine().checkReplicaOutput(link.connection(), link.pendingBytes());

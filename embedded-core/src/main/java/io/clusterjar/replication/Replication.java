@@ -307,6 +307,9 @@ public final class Replication implements Replicator, Feed {
         }
         engine.conditionsChanged();
         history.branch();
+        engine.log()
+                .notice("Setting secondary replication ID to " + history.previousId() + ", valid up to offset: "
+                        + history.previousUpTo() + ". New replication ID is " + history.id());
         replicas.disconnectAll();
         noReplicasSinceMs = clock.nowMs();
     }
@@ -314,7 +317,7 @@ public final class Replication implements Replicator, Feed {
     /** Is a master without replicas and without a past. */
     public void beginAnew() {
         stop();
-        failover.abort("the node begins anew");
+        failover.abort("The node was reset");
         replicaSide.leave();
         engine.conditionsChanged();
         replicas.disconnectAll();
@@ -501,6 +504,7 @@ public final class Replication implements Replicator, Feed {
         }
         long ttlMs = config.number(ConfigKey.REPL_BACKLOG_TTL) * 1000;
         if (history.backlog() != null && ttlMs > 0 && nowMs - noReplicasSinceMs > ttlMs) {
+            engine.log().progress("Replication backlog freed after " + ttlMs / 1000 + " seconds without connected replicas.");
             history.restart();
             history.closeBacklog();
         }

@@ -56,26 +56,39 @@ public final class ReplicationCommands implements CommandGroup {
             return call.noReply();
         }
         if (args.count() > 3 && args.is(3, "failover")) {
-            takeOver(id);
+            takeOver(call, id);
         }
         ReplicaLink link = replication.replicas().linkOf(call.connection());
         checkCanSynchronise(link);
         long from = Words.integer(args, 2);
-        call.connection().becomeReplica();
+        becomeReplica(call, link);
         link.usesPsync(true);
         replication.replicas().synchronise(link, id, from);
         return call.noReply();
     }
 
     /** The master fails over to this node: it says so in the words of its first request as a replica. */
-    private void takeOver(String id) {
+    private void takeOver(EngineCall call, String id) {
+        call.engine().log().notice("Failover request received for replid " + id + ".");
         if (!replication.isReplica()) {
             throw new CommandError("ERR PSYNC FAILOVER can't be sent to a master.");
         }
         if (!id.equalsIgnoreCase(replication.history().id())) {
             throw new CommandError("ERR PSYNC FAILOVER replid must match my replid.");
         }
-        replication.becomeMaster();
+        becomeMaster(call, "failover");
+    }
+
+    private void becomeMaster(EngineCall call, String cause) {
+        if (replication.isReplica()) {
+            replication.becomeMaster();
+            call.engine().log().notice("MASTER MODE enabled (" + cause + " request from '" + call.connection().describe() + "')");
+        }
+    }
+
+    private static void becomeReplica(EngineCall call, ReplicaLink link) {
+        call.engine().log().progress("Replica " + link.address() + " asks for synchronization");
+        call.connection().becomeReplica();
     }
 
     private CallOutcome sync(EngineCall call) {
@@ -84,7 +97,7 @@ public final class ReplicationCommands implements CommandGroup {
         }
         ReplicaLink link = replication.replicas().linkOf(call.connection());
         checkCanSynchronise(link);
-        call.connection().becomeReplica();
+        becomeReplica(call, link);
         replication.replicas().requestSnapshot(link);
         return call.noReply();
     }
@@ -155,7 +168,7 @@ public final class ReplicationCommands implements CommandGroup {
             throw new CommandError("ERR REPLICAOF not allowed while failing over.");
         }
         if (args.is(1, "no") && args.is(2, "one")) {
-            replication.becomeMaster();
+            becomeMaster(call, "user");
             return call.reply().ok();
         }
         if (isSynchronising(call.connection())) {
@@ -167,6 +180,7 @@ public final class ReplicationCommands implements CommandGroup {
             return call.reply().status("OK Already connected to specified master");
         }
         replication.replicateFrom(master);
+        call.engine().log().progress("REPLICAOF " + master + " enabled (user request from '" + call.connection().describe() + "')");
         return call.reply().ok();
     }
 

@@ -1,6 +1,5 @@
 package io.clusterjar.replication;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.saving.Child;
 import io.clusterjar.persistence.Source;
@@ -8,8 +7,6 @@ import io.clusterjar.persistence.Spool;
 import io.clusterjar.time.RandomSource;
 import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +22,6 @@ final class Transfers {
 
     private static final long MAX_WAIT_MS = 128;
     private static final byte[] NOTHING = {};
-    private static final Logger LOG = LazyLogger.of(Transfers.class);
-
     /** A snapshot that is being written, and for whom. */
     private static final class Writing {
         private final Spool rdb;
@@ -153,8 +148,8 @@ final class Transfers {
         }
     }
 
-    private static void refuse(List<ReplicaLink> links, UncheckedIOException why) {
-        LOG.log(Level.WARNING, "no snapshot can be made for " + links.size() + " replicas: " + why.getMessage());
+    private void refuse(List<ReplicaLink> links, UncheckedIOException why) {
+        replication.engine().log().warning("BGSAVE for replication failed: " + why.getMessage());
         for (ReplicaLink link : List.copyOf(links)) {
             link.refused();
             link.sendLine(REFUSED);
@@ -203,8 +198,8 @@ final class Transfers {
         goOn(link, FIRST_WAIT_MS);
     }
 
-    private static void gaveUp(ReplicaLink link, UncheckedIOException why) {
-        LOG.log(Level.WARNING, "a snapshot cannot be sent: " + why.getMessage());
+    private void gaveUp(ReplicaLink link, UncheckedIOException why) {
+        replication.engine().log().warning("Read error sending DB to replica: " + why.getMessage());
         link.connection().kill();
     }
 
@@ -232,7 +227,7 @@ final class Transfers {
         if (link.snapshotOnly()) {
             link.connection().closeAfterReply();
         } else if (!marked) {
-            link.goesOnline(replication.nowMs()); // else the replica says that it has it
+            replication.replicas().finishFullResync(link); // else the replica says that it has it
         }
     }
 }

@@ -20,7 +20,7 @@ class ExpiredKeyInspectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DEBUG OBJECT k", "DEBUG SDSLEN k", "DEBUG DIGEST-VALUE k"})
+    @ValueSource(strings = {"DEBUG OBJECT k", "DEBUG SDSLEN k", "DEBUG DIGEST-VALUE k", "MEMORY USAGE k"})
     void shouldFindKeyWhenItHasExpired(String command) {
         String before = client.call(command);
 

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AppendOnlyFile implements Feed {
     private static final Logger LOG = LazyLogger.of(AppendOnlyFile.class);
+    private static final long DISK_WARNING_INTERVAL_MS = 10_000;
     private static final long CHECK_EVERY_MS = 1000;
 
     private enum State {
@@ -58,6 +59,7 @@ public final class AppendOnlyFile implements Feed {
     private @Nullable AofBase base;
     private boolean scheduled;
     private boolean lastFailed;
+    private long nextDiskWarningMs = Long.MIN_VALUE;
     private long lastSeconds = -1;
     private long rewrites;
     /** Bytes of the files that are loaded before the one that is written. */
@@ -383,14 +385,22 @@ public final class AppendOnlyFile implements Feed {
         String failure = saving.refusesWrites()
                 ? "the last save in the background failed"
                 : writer.trouble().why();
-        if (failure != null
-                && engine.isReplica()
-                && !isForAClient()
-                && !config.flag(ConfigKey.REPLICA_IGNORE_DISK_WRITE_ERRORS)) {
-            throw Disk.failure("Replica was unable to write command to disk: " + failure);
+        if (failure != null && engine.isReplica() && !isForAClient()) {
+            applyDespite(failure);
         }
         if (writer.isOpen()) {
             writer.append(database, words);
+        }
+    }
+
+    /** Stops a replica that cannot persist a write, unless {@code replica-ignore-disk-write-errors} is set. */
+    private void applyDespite(String failure) {
+        if (!config.flag(ConfigKey.REPLICA_IGNORE_DISK_WRITE_ERRORS)) {
+            throw Disk.failure("Replica was unable to write command to disk: " + failure);
+        }
+        if (engine.monotonicMs() >= nextDiskWarningMs) {
+            nextDiskWarningMs = engine.monotonicMs() + DISK_WARNING_INTERVAL_MS;
+            engine.log().warning("Replica is applying a command even though it is unable to write to disk.");
         }
     }
 
@@ -486,6 +496,7 @@ public final class AppendOnlyFile implements Feed {
             return false;
         }
         rewrites++;
+        engine.log().progress("Background append only file rewriting started");
         AofBase begun = new AofBase(engine, child, files);
         base = begun;
         begun.write(failure -> {
@@ -518,6 +529,8 @@ public final class AppendOnlyFile implements Feed {
         } catch (UncheckedIOException e) {
             LOG.log(Level.WARNING, "what the new base has replaced is not removed yet: " + e.getMessage());
         }
+        engine.log().progress("Background AOF rewrite terminated with success");
+        engine.log().progress("Background AOF rewrite finished successfully");
         closedBytes = baseBytes;
         rewrittenBytes = baseBytes + writer.writtenBytes();
         lastFailed = false;
@@ -529,7 +542,7 @@ public final class AppendOnlyFile implements Feed {
     }
 
     private void failed(Throwable failure) {
-        LOG.log(Level.WARNING, "rewriting the append only file failed: " + failure.getMessage());
+        engine.log().warning("Background AOF rewrite terminated with error: " + failure.getMessage());
         lastFailed = true;
         limits.failed(engine.monotonicMs());
         writer.baseEnded(false);

@@ -52,7 +52,7 @@ final class MemoryCommands {
                 throw CommandError.syntax();
             }
         }
-        KeyEntry entry = call.peekEntry(2);
+        KeyEntry entry = call.db().find(args.copy(2)); // also a key that has expired logically
         if (entry == null) {
             return call.reply().nullBulk();
         }
