@@ -8,7 +8,6 @@ import static io.clusterjar.command.CommandFlag.NO_MULTI;
 import static io.clusterjar.command.CommandFlag.SENTINEL;
 import static io.clusterjar.command.CommandFlag.STALE;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.command.Call;
 import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
@@ -25,8 +24,6 @@ import io.clusterjar.engine.saving.Saving;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.replication.Replication;
 import io.clusterjar.time.Timers;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * (<a href="https://redis.io/docs/latest/commands/shutdown/">SHUTDOWN</a>).
  */
 final class Shutdown implements CommandGroup {
-    private static final Logger LOG = LazyLogger.of(Shutdown.class);
     private static final long CHECK_EVERY_MS = 100;
     private static final String FAILED = "ERR Errors trying to SHUTDOWN. Check logs.";
 
@@ -119,6 +115,7 @@ final class Shutdown implements CommandGroup {
                 throw new CommandError("ERR No shutdown in progress.");
             }
             giveUp();
+            engine.log().notice("Shutdown manually aborted.");
             return call.reply().ok();
         }
         if (!now && !engineCall.mayWait()) {
@@ -154,12 +151,14 @@ final class Shutdown implements CommandGroup {
 
     private Step begin(Save wanted, boolean now, boolean force) {
         if (check == null) {
+            engine.log().notice("User requested shutdown...");
             save = wanted;
             forced = force;
             long waitMs = now ? 0 : engine.config().number(ConfigKey.SHUTDOWN_TIMEOUT) * 1000;
             if (waitMs == 0 || replication.isReplica() || replication.isAcknowledged()) {
                 return end() ? Step.ENDS : Step.FAILED;
             }
+            engine.log().notice("Waiting for replicas before shutting down.");
             endMs = engine.monotonicMs() + waitMs;
             engine.pauses().begin(Pauses.Purpose.SHUTDOWN, Long.MAX_VALUE, Pauses.Mode.WRITE);
             replication.askForAcks();
@@ -198,11 +197,8 @@ final class Shutdown implements CommandGroup {
         boolean wanted = !engine.isLoading() // or what is half loaded would take the place of what was saved
                 && (save == Save.ALWAYS
                         || save == Save.AS_CONFIGURED && engine.config().savePoints().length > 0);
-        boolean logLasts = forced || log.mayEnd();
-        if (!logLasts) {
-            LOG.log(Level.WARNING, "Writing initial AOF, can't exit.");
-        }
-        if (!logLasts || wanted && !saving.save() && !forced) {
+        if ((!log.mayEnd() && !exitsDespite("Writing initial AOF")) || (wanted && !saveFinalSnapshot())) {
+            engine.log().fault("Errors trying to shut down the server. Check the logs for more information.");
             life.livesOn();
             return false;
         }
@@ -210,6 +206,18 @@ final class Shutdown implements CommandGroup {
         replication.sayLast(); // the node will not see the end of this turn
         life.exit();
         return true;
+    }
+
+    /** Returns true if the shutdown can continue. */
+    private boolean saveFinalSnapshot() {
+        engine.log().notice("Saving the final RDB snapshot before exiting.");
+        return saving.save() || exitsDespite("Error trying to save the DB");
+    }
+
+    /** Logs a problem and returns true if the shutdown is forced. */
+    private boolean exitsDespite(String problem) {
+        engine.log().warning(problem + (forced ? ". Exit anyway." : ", can't exit."));
+        return forced;
     }
 
     /** The node lives on, and whoever waits for its end hears it. */

@@ -504,7 +504,9 @@ public final class Replication implements Replicator, Feed {
         }
         long ttlMs = config.number(ConfigKey.REPL_BACKLOG_TTL) * 1000;
         if (history.backlog() != null && ttlMs > 0 && nowMs - noReplicasSinceMs > ttlMs) {
-            engine.log().progress("Replication backlog freed after " + ttlMs / 1000 + " seconds without connected replicas.");
+            engine.log()
+                    .progress(
+                            "Replication backlog freed after " + ttlMs / 1000 + " seconds without connected replicas.");
             history.restart();
             history.closeBacklog();
         }

@@ -82,7 +82,10 @@ public final class ReplicationCommands implements CommandGroup {
     private void becomeMaster(EngineCall call, String cause) {
         if (replication.isReplica()) {
             replication.becomeMaster();
-            call.engine().log().notice("MASTER MODE enabled (" + cause + " request from '" + call.connection().describe() + "')");
+            call.engine()
+                    .log()
+                    .notice("MASTER MODE enabled (" + cause + " request from '"
+                            + call.connection().describe() + "')");
         }
     }
 
@@ -180,7 +183,10 @@ public final class ReplicationCommands implements CommandGroup {
             return call.reply().status("OK Already connected to specified master");
         }
         replication.replicateFrom(master);
-        call.engine().log().progress("REPLICAOF " + master + " enabled (user request from '" + call.connection().describe() + "')");
+        call.engine()
+                .log()
+                .progress("REPLICAOF " + master + " enabled (user request from '"
+                        + call.connection().describe() + "')");
         return call.reply().ok();
     }
 

@@ -28,7 +28,9 @@ class RedissonBatchTest {
 
                     batch.execute();
 
-                    assertThat(redisson.getAtomicLong(mode.name()).get()).as("%s", mode).isEqualTo(2);
+                    assertThat(redisson.getAtomicLong(mode.name()).get())
+                            .as("%s", mode)
+                            .isEqualTo(2);
                 }
             } finally {
                 redisson.shutdown(0, 2, TimeUnit.SECONDS);
