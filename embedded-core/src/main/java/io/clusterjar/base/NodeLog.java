@@ -20,7 +20,7 @@ public interface NodeLog {
     /** Writes a line. By default, warnings go to the JVM's logger and all other lines are dropped. */
     default void log(Severity severity, String text) {
         if (severity == Severity.WARNING) {
-            System.getLogger("io.clusterjar.node").log(System.Logger.Level.WARNING, text);
+            LazyLogger.of("io.clusterjar.node").log(System.Logger.Level.WARNING, text);
         }
     }
 

@@ -125,7 +125,7 @@ public final class ClusterAgent {
         settings.busPort(this.busAddress.port());
         brain = restored != null ? restored : ClusterBrain.fresh(settings, host, trace, random, nowMs);
         engine.add(new ClusterCommands(this));
-        engine.add(new MigrateCommands(migrations));
+        engine.add(new MigrateCommands(migrations, engine));
         engine.setRedirects(new SlotGate(this, engine, config));
         for (ConfigKey key : ANNOUNCED) {
             config.onChange(key, () -> brain.membership().announceAnew());
@@ -144,8 +144,8 @@ public final class ClusterAgent {
     }
 
     /** The cluster's commands for a node without one: all but MIGRATE are refused. */
-    public static List<CommandGroup> commandsWithoutCluster(Net net, Timers timers, Clock clock) {
-        return List.of(new ClusterCommands(null), new MigrateCommands(new Migrations(net, timers, clock)));
+    public static List<CommandGroup> commandsWithoutCluster(Net net, Engine engine) {
+        return List.of(new ClusterCommands(null), MigrateCommands.standalone(net, engine));
     }
 
     private void listen(List<String> hosts) {

@@ -13,7 +13,9 @@ import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 import io.clusterjar.command.Secrets;
 import io.clusterjar.command.Words;
+import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.EngineCall;
+import io.clusterjar.net.Net;
 import io.clusterjar.protocol.Args;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,8 +27,14 @@ final class MigrateCommands implements CommandGroup {
 
     private final Migrations migrations;
 
-    MigrateCommands(Migrations migrations) {
+    MigrateCommands(Migrations migrations, Engine engine) {
         this.migrations = migrations;
+        engine.stats().migrateSockets = migrations::socketCount;
+    }
+
+    /** Creates the command for a node that is not in cluster mode. */
+    static MigrateCommands standalone(Net net, Engine engine) {
+        return new MigrateCommands(new Migrations(net, engine.timers(), engine.clock()), engine);
     }
 
     /** The row. */

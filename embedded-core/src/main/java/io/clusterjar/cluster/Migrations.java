@@ -57,6 +57,11 @@ final class Migrations {
         this.clock = clock;
     }
 
+    /** Returns how many connections to targets are cached. */
+    int socketCount() {
+        return sockets.size();
+    }
+
     /** Begins; the caller parks the client. */
     void start(Migration.Order order, EngineCall call) {
         if (running != null) { // writers waited for it until this node was made a replica

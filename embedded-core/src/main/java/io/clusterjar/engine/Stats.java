@@ -3,6 +3,7 @@ package io.clusterjar.engine;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 
 /** Counters of one node, as {@code INFO} shows them. The node's own thread only. */
 public final class Stats {
@@ -66,6 +67,8 @@ public final class Stats {
     public long turnNanos;
     /** Time in which keys were looked for that have expired, in nanoseconds. */
     public long expireCycleNanos;
+    /** The current number of cached {@code MIGRATE} connections. */
+    public IntSupplier migrateSockets = () -> 0;
     /** Failed authentications; {@link #reset()} keeps them, and the other denials, as Redis does. */
     public long deniedAuth;
     /** Commands that a user may not run. */

@@ -304,7 +304,7 @@ public final class Membership {
         }
         node.failed(nowMs);
         trace.onFailed(node, true);
-        trace.log("Marking node " + node.id() + " as failing (quorum reached).");
+        trace.log("Marking node " + node.id() + " (" + node.nodename() + ") as failing (quorum reached).");
         BusPacket packet = sender.packet(BusType.FAIL);
         packet.about = node.id();
         sender.broadcast(packet, any -> true);

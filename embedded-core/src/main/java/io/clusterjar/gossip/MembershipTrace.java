@@ -5,6 +5,9 @@ public interface MembershipTrace {
     /** A node became suspected by this node. */
     default void onSuspected(KnownNode node) {}
 
+    /** A master started or stopped reporting {@code node} as unreachable. */
+    default void onFailureReport(KnownNode reporter, KnownNode node, boolean unreachable) {}
+
     /** A node is failed. {@code byQuorum} when this node found the majority, else it was told. */
     default void onFailed(KnownNode node, boolean byQuorum) {}
 

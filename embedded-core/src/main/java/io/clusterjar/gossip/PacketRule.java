@@ -205,9 +205,18 @@ final class PacketRule {
                 node.recovered();
                 state.todo(Todo.SAVE | Todo.STATE);
                 trace.onRecovered(node);
-                trace.log("Clear FAIL state for node " + node.id());
+                trace.log("Clear FAIL state for node " + node.id() + " (" + node.nodename() + "):" + reachable(node));
             }
         }
+    }
+
+    private static String reachable(KnownNode node) {
+        if (node.isReplica()) {
+            return "replica is reachable again.";
+        }
+        return node.slots().count() == 0
+                ? "master without slots is reachable again."
+                : " is reachable again and nobody is serving its slots after some time.";
     }
 
     private void readRole(KnownNode from, BusPacket packet) {
@@ -299,10 +308,12 @@ final class PacketRule {
         boolean bad = (flags & (NodeFlag.FAIL | NodeFlag.PFAIL)) != 0;
         if (from != null && from.isMaster() && !node.isMyself()) {
             if (bad) {
-                node.reportFailure(from, nowMs);
+                if (node.reportFailure(from, nowMs)) {
+                    trace.onFailureReport(from, node, true);
+                }
                 membership.markFailedIfAgreed(node, nowMs);
-            } else {
-                node.withdrawReport(from);
+            } else if (node.withdrawReport(from)) {
+                trace.onFailureReport(from, node, false);
             }
         }
         if (!bad && node.pingSentMs() == 0 && node.failureReports(nowMs, settings.nodeTimeoutMs() * 2) == 0) {
@@ -359,7 +370,7 @@ final class PacketRule {
 
     private void handleOther(BusPacket packet, KnownNode from, Link link, long nowMs) {
         switch (packet.type) {
-            case FAIL -> fail(state.lookup(packet.about), nowMs);
+            case FAIL -> fail(from, state.lookup(packet.about), nowMs);
             case PUBLISH, PUBLISHSHARD ->
                 actions.deliver(packet.channel, packet.message, packet.type == BusType.PUBLISHSHARD);
             case AUTH_REQUEST -> actions.onVoteRequest(from, packet, nowMs);
@@ -379,11 +390,13 @@ final class PacketRule {
         }
     }
 
-    private void fail(@Nullable KnownNode node, long nowMs) {
+    private void fail(KnownNode from, @Nullable KnownNode node, long nowMs) {
         if (node != null && !node.is(NodeFlag.FAIL | NodeFlag.MYSELF)) {
             node.failed(nowMs);
             state.todo(Todo.SAVE | Todo.STATE);
             trace.onFailed(node, false);
+            trace.log("FAIL message received from " + from.id() + " (" + from.nodename() + ") about " + node.id() + " ("
+                    + node.nodename() + ")");
         }
     }
 

@@ -152,8 +152,7 @@ public final class RedisNode implements RedisResident {
                     trace);
         } else {
             cluster = null;
-            ClusterAgent.commandsWithoutCluster(ports.net(), ports.timers(), ports.clock())
-                    .forEach(engine::add);
+            ClusterAgent.commandsWithoutCluster(ports.net(), engine).forEach(engine::add);
         }
         engine.commands().rename(config.renamed());
         commands.host(new NodeServer(life, replication, saving, log, cluster, ports.disk()));
@@ -248,21 +247,6 @@ public final class RedisNode implements RedisResident {
      */
     public boolean onSignal(boolean interrupt) {
         return shutdown.onSignal(interrupt ? ConfigKey.SHUTDOWN_ON_SIGINT : ConfigKey.SHUTDOWN_ON_SIGTERM);
-    }
-
-    /** Whether it saves its data in the background now. */
-    public boolean savesNow() {
-        return saving.inProgress();
-    }
-
-    /** Whether the last save in the background failed, and none succeeded since. */
-    public boolean failedToSave() {
-        return saving.lastFailed();
-    }
-
-    /** How many replicas are in sync with it. */
-    public int replicasOnline() {
-        return replication.replicasOnline();
     }
 
     @Override

@@ -209,11 +209,6 @@ public final class Replication implements Replicator, Feed {
         return loading.serves();
     }
 
-    /** How many replicas are in sync. */
-    public int replicasOnline() {
-        return replicas.online();
-    }
-
     @Override
     public long backlogBytes() {
         Backlog backlog = history.backlog();

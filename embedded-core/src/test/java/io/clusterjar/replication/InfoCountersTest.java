@@ -65,6 +65,18 @@ class InfoCountersTest {
         assertThat(master.info("expired_time_cap_reached_count")).isEqualTo("1");
     }
 
+    @Test
+    void shouldCountMigrateSocketsUntilTheyExpire() {
+        Node target = world.node("target");
+        master.call("SET k v");
+
+        master.call("MIGRATE 127.0.0.1 " + target.address.port() + " k 0 1000");
+        assertThat(master.info("migrate_cached_sockets")).isEqualTo("1");
+
+        world.pass(25_000);
+        assertThat(master.info("migrate_cached_sockets")).isEqualTo("0");
+    }
+
     private static double number(Node node, String field) {
         return Double.parseDouble(node.info(field));
     }

@@ -212,16 +212,11 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         if (living == null || end.isDone()) {
             return;
         }
-        log.notice("User requested shutdown...");
         told = true;
-        boolean[] ends = {true};
         try {
-            NodeLogs.during(log, () -> ends[0] = endBySignal(living, interrupt)); // which may be done by this thread
+            NodeLogs.during(log, () -> endBySignal(living, interrupt)); // which may be done by this thread
         } catch (WorldClosedException e) {
             return; // it has ended meanwhile
-        }
-        if (!ends[0]) {
-            log.warning("Errors trying to shut down the server. Check the logs for more information.");
         }
     }
 

@@ -79,14 +79,14 @@ final class RedisServer extends LoneServer {
     void settle(NodeHost home, NodePorts ports, Address address) {
         boolean cluster = isInCluster();
         boolean known = cluster && ports.disk().read(config.text(ConfigKey.CLUSTER_CONFIG_FILE)) != null;
-        RedisNode living = new RedisNode(ports, config, address, new ServerTrace(log), this);
+        RedisNode living = new RedisNode(ports, config, address, new ServerTrace(log, this::updateRole), this);
         node = living;
-        StateLog states = new StateLog(log, living);
+        updateRole();
         home.attach(
                 () -> {
                     living.endTurn();
                     if (loaded) {
-                        states.look();
+                        updateRole();
                     }
                 },
                 this::failed);
@@ -101,6 +101,13 @@ final class RedisServer extends LoneServer {
             List<String> words = List.of(master.split(" "));
             living.replicateFrom(new Address(words.get(0), Integer.parseInt(words.get(1))));
             log.role('S');
+        }
+    }
+
+    private void updateRole() {
+        RedisNode living = node;
+        if (living != null) {
+            log.role(living.isMaster() ? 'M' : 'S');
         }
     }
 
@@ -146,6 +153,6 @@ final class RedisServer extends LoneServer {
 
     @Override
     void sayGoodbye() {
-        log.notice("Redis is now ready to exit, bye bye...");
+        log.warning("Redis is now ready to exit, bye bye...");
     }
 }

@@ -8,9 +8,12 @@ import java.util.Locale;
 /** What happens to a node as a member of its cluster, in Redis' words. */
 final class ServerTrace implements ClusterTrace {
     private final ServerLog log;
+    private final Runnable updateRole;
 
-    ServerTrace(ServerLog log) {
+    /** Takes an action that updates the log's role letter, since the role can change in the middle of an iteration. */
+    ServerTrace(ServerLog log, Runnable updateRole) {
         this.log = log;
+        this.updateRole = updateRole;
     }
 
     @Override
@@ -20,12 +23,13 @@ final class ServerTrace implements ClusterTrace {
 
     @Override
     public void log(Severity severity, String text) {
+        updateRole.run();
         log.log(
                 switch (severity) {
                     case PROGRESS, NOTICE -> ServerLog.Level.NOTICE;
                     case FAULT, WARNING -> ServerLog.Level.WARNING;
                 },
-                text);
+                text.replace('\r', ' ').replace('\n', ' '));
     }
 
     @Override
@@ -34,15 +38,22 @@ final class ServerTrace implements ClusterTrace {
     }
 
     @Override
-    public void onFailed(KnownNode node, boolean byQuorum) {
-        if (!byQuorum) { // else the node has said so itself
-            log.notice("FAIL message received about " + node.id() + " ()");
-        }
+    public void onFailureReport(KnownNode reporter, KnownNode node, boolean unreachable) {
+        log.log(
+                ServerLog.Level.VERBOSE,
+                "Node " + name(reporter) + " reported node " + name(node)
+                        + (unreachable ? " as not reachable." : " is back online."));
+    }
+
+    private static String name(KnownNode node) {
+        return node.id() + " (" + node.nodename() + ")";
     }
 
     @Override
     public void onState(boolean ok) {
-        log.notice("Cluster state changed: " + (ok ? "ok" : "fail"));
+        log.log(
+                ok ? ServerLog.Level.NOTICE : ServerLog.Level.WARNING,
+                "Cluster state changed: " + (ok ? "ok" : "fail"));
     }
 
     @Override

@@ -54,7 +54,7 @@ class ServerProcessTest {
                                             + ":M \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d\\.\\d{3} # Received SIGTERM scheduling shutdown\\.\\.\\."))
                     .anyMatch(line -> line.endsWith("* User requested shutdown..."))
                     .anyMatch(line -> line.endsWith("* Removing the pid file."))
-                    .anyMatch(line -> line.endsWith("* Redis is now ready to exit, bye bye..."));
+                    .anyMatch(line -> line.endsWith("# Redis is now ready to exit, bye bye..."));
             assertThat(directory.resolve("redis.pid")).doesNotExist();
         }
         try (ServerProcess server = ServerProcess.start(directory, "redis.conf").awaitLine(READY);
@@ -84,7 +84,9 @@ class ServerProcessTest {
             server.process.toHandle().destroy(); // SIGTERM
 
             server.awaitLine("Errors trying to shut down the server.");
-            assertThat(server.printed).anyMatch(line -> line.contains("# saving failed: "));
+            assertThat(server.printed)
+                    .anyMatch(line -> line.contains("# Write error while saving DB to the disk: "))
+                    .anyMatch(line -> line.endsWith("# Error trying to save the DB, can't exit."));
             assertThat(jedis.get("cart")).isEqualTo("book");
         }
     }

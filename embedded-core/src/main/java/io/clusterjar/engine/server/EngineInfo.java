@@ -197,7 +197,7 @@ final class EngineInfo {
                 .add("pubsubshard_channels", pubSub.shardChannelCount())
                 .add("latest_fork_usec", stats.latestForkNanos / 1000)
                 .add("total_forks", stats.forks)
-                .add("migrate_cached_sockets", 0)
+                .add("migrate_cached_sockets", stats.migrateSockets.getAsInt())
                 .add("slave_expires_tracked_keys", engine.expiry().replicaTrackedKeys());
         for (String name : new String[] {"hits", "misses", "key_hits", "key_misses"}) {
             out.add("active_defrag_" + name, 0);

@@ -16,6 +16,7 @@ import org.redisson.config.ReadMode;
 @Tag("once")
 class RedissonBatchTest {
     @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // the batch skips the results
     void shouldExecuteAtomicBatchWhenResultsAreSkipped() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             RedissonClient redisson = RedissonClients.of(redis, Duration.ofSeconds(30), ReadMode.MASTER);
