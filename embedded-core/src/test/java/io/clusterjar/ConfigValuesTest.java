@@ -3,8 +3,13 @@ package io.clusterjar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +45,21 @@ class ConfigValuesTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().password("\"\"").startStepped(1)) {
             assertThat(redis.client().execute("CONFIG", "GET", "requirepass"))
                     .isEqualTo(List.of("requirepass", "\"\""));
+        }
+    }
+
+    @Test
+    void shouldLoadTheAclFileOfNodesAndSentinelsWhenItIsInUtf16(@TempDir Path directory) throws IOException {
+        String users = "user default on nopass ~* &* +@all\r\nuser ann on\r\n";
+        Files.writeString(directory.resolve("users.acl"), users, StandardCharsets.UTF_16);
+
+        try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
+                .directory(directory)
+                .config("aclfile", "users.acl")
+                .sentinelConfig("aclfile", "\"users.acl\"")
+                .start()) {
+            assertThat(redis.node(0).execute("ACL", "USERS")).isEqualTo(List.of("ann", "default"));
+            assertThat(redis.sentinels().get(0).execute("ACL", "USERS")).isEqualTo(List.of("ann", "default"));
         }
     }
 

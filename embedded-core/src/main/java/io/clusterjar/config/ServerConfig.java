@@ -364,7 +364,8 @@ public final class ServerConfig {
 
     private void addUser(String line) {
         String user = ConfigText.words(line).get(0);
-        if (users.stream().anyMatch(known -> ConfigText.words(known).get(0).equals(user))) {
+        String prefix = user + " ";
+        if (users.stream().anyMatch(known -> known.startsWith(prefix) || known.equals(user))) {
             throw new IllegalArgumentException("user=" + user + " is defined twice");
         }
         List<String> more = new ArrayList<>(users);

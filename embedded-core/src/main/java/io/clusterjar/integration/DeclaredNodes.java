@@ -84,7 +84,8 @@ public record DeclaredNodes(
         if (minReplicasToWrite != 0) {
             builder.minReplicasToWrite(minReplicasToWrite);
         }
-        String required = password.isEmpty() ? config.getOrDefault(PASSWORD, "") : password;
+        String configured = config.getOrDefault(PASSWORD, "");
+        String required = password.isEmpty() && !configured.equals("\"\"") ? configured : password; // "" is empty
         if (!required.isEmpty()) {
             builder.password(required); // replicas need it as well, unless config has a masterauth
         }

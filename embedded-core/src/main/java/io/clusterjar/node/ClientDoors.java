@@ -11,6 +11,7 @@ import io.clusterjar.net.Transport;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -227,7 +228,8 @@ public final class ClientDoors {
 
         /** Opens the first doors of the node, and says which port they have. */
         Address begin(Address at) {
-            List<Interface> interfaces = Interface.of(config);
+            List<Interface> interfaces = new ArrayList<>(Interface.of(config));
+            interfaces.sort(Comparator.comparing(Interface::optional)); // the first listener must not fail
             Net.Listener first =
                     listenAsConfigured(new Address(interfaces.get(0).host(), at.port()));
             open.put(first.address(), first);

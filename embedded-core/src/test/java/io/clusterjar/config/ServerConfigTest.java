@@ -78,6 +78,9 @@ class ServerConfigTest {
             {"timeout", "1", "TIMEOUT", "2"},
             {"TIMEOUT", "x"},
             {"unixsocketperm", "777"},
+            {"shutdown-on-sigint", ""},
+            {"lua-replicate-commands", "yes"},
+            {"bind", "127.0.0.1 ".repeat(17).strip()},
             {"dbfilename", "a/b"},
             {"dir", "/tmp"},
             {"oom-score-adj-values", "1 2"},
@@ -100,6 +103,7 @@ class ServerConfigTest {
         try (RealRedis redis = RealRedis.start();
                 RespClient client = redis.connect()) {
             config.set(ConfigKey.SAVE, "");
+            config.set(ConfigKey.BIND, "127.0.0.1");
             for (String[] attempt : attempts) {
                 String[] words = new String[attempt.length + 2];
                 words[0] = "CONFIG";

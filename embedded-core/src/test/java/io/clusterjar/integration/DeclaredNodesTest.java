@@ -10,6 +10,16 @@ import org.junit.jupiter.api.Test;
 /** What nodes are told that annotations speak of. */
 class DeclaredNodesTest {
     @Test
+    void shouldHaveNoPasswordWhenRequirepassIsAnEmptyQuotedValue() {
+        EmbeddedRedisBuilder builder = EmbeddedRedis.builder().replicas(1);
+        DeclaredNodes.of(0, new String[] {"requirepass=\"\""}, "", new int[0]).applyTo(builder);
+        try (EmbeddedRedis redis = builder.startStepped(1)) {
+            assertThat(redis.password()).isEmpty();
+            assertThat(redis.node(1).execute("CONFIG", "GET", "masterauth")).isEqualTo(List.of("masterauth", ""));
+        }
+    }
+
+    @Test
     void shouldHaveTheirPasswordAlsoWhenReplicasComeAsAnotherUser() {
         String[] config = {"masteruser=repl", "masterauth=pw", "user=repl on >pw ~* &* +@all"};
         EmbeddedRedisBuilder builder = EmbeddedRedis.builder().replicas(1);

@@ -67,6 +67,15 @@ class ServerFilesTest {
     }
 
     @Test
+    void shouldStartWhenTheFirstBindAddressIsOptionalAndUnavailable() throws IOException {
+        try (InProcessServer server =
+                        InProcessServer.redis(write("redis.conf", port + "bind -::1%missing 127.0.0.1\n"));
+                Jedis jedis = server.client()) {
+            assertThat(jedis.ping()).isEqualTo("PONG");
+        }
+    }
+
+    @Test
     void shouldKeepTheBytesOfAValueWhenItIsNotUtf8() throws IOException {
         Path file = Files.writeString(
                 directory.resolve("redis.conf"), port + "tls-key-file-pass s\u00e9cret\n", StandardCharsets.ISO_8859_1);

@@ -82,6 +82,15 @@ class WorkingDirectoryTest {
         assertThat(other.resolve("redis.log")).content().contains("bye bye");
     }
 
+    @Test
+    void shouldLookForTlsFilesInDirWhenTheirPathsAreRelative() throws IOException {
+        Path file = configure("dir other\ntls-replication yes\ntls-cert-file a.crt\ntls-key-file a.key\n"
+                + "tls-ca-cert-file ca.crt\n");
+
+        assertThatThrownBy(() -> InProcessServer.redis(file))
+                .hasMessageContaining(other.resolve("ca.crt").toString());
+    }
+
     @ParameterizedTest
     @CsvSource({"missing, No such file or directory", "'', No such file or directory", "redis.conf, Not a directory"})
     void shouldReportTheReasonWhenThePathIsNotADirectory(String path, String reason) throws IOException {

@@ -17,7 +17,9 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The users that a node begins with: those of its configuration, or of the file that {@code aclfile} names. */
@@ -221,7 +223,7 @@ public final class ConfiguredUsers {
             errors.append(e.getMessage()).append(". ");
             return users;
         }
-        List<String> names = new ArrayList<>();
+        Set<String> names = new HashSet<>();
         int number = 0;
         for (String line : lines) {
             number++;

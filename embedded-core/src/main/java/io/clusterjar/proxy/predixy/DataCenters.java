@@ -28,10 +28,10 @@ final class DataCenters {
     }
 
     /** What {@code DataCenter { .. }} says; null when there is none. */
-    static @Nullable DataCenters of(@Nullable ConfNode node, String local) {
+    static @Nullable DataCenters of(String fileName, @Nullable ConfNode node, String local) {
         if (node == null) {
             if (!local.isEmpty()) {
-                throw new IllegalArgumentException("LocalDC=" + local + " is none of DataCenter { .. }");
+                throw new IllegalArgumentException(fileName + ": LocalDC=" + local + " is none of DataCenter { .. }");
             }
             return null;
         }

@@ -32,6 +32,7 @@ public final class PredixyConfig {
         throw new IllegalArgumentException("Include=" + name + " is for files only");
     };
 
+    private final String fileName;
     private final List<ConfNode> lines;
     /** Where servers are that the file has elsewhere. */
     private final Map<Address, Address> places;
@@ -47,7 +48,9 @@ public final class PredixyConfig {
     final List<Latencies.Plan> monitors = new ArrayList<>();
     final ServersConfig servers;
 
-    private PredixyConfig(List<ConfNode> lines, @Nullable Address bindInstead, Map<Address, Address> places) {
+    private PredixyConfig(
+            String fileName, List<ConfNode> lines, @Nullable Address bindInstead, Map<Address, Address> places) {
+        this.fileName = fileName;
         this.lines = lines;
         this.places = places;
         Map<String, ConfNode> single = new HashMap<>();
@@ -82,10 +85,10 @@ public final class PredixyConfig {
             throw memory.refusal("is no size, such as 100M or 2G");
         }
         authority = Authority.of(single.get("authority"));
-        centers = DataCenters.of(single.get("datacenter"), localCenter);
+        centers = DataCenters.of(fileName, single.get("datacenter"), localCenter);
         commands = new ProxyCommands(custom);
         monitored.forEach(line -> monitors.add(Latencies.Plan.of(line, commands)));
-        servers = ServersConfig.of(single, places);
+        servers = ServersConfig.of(fileName, single, places);
     }
 
     private void show(ConfNode line) {
@@ -123,7 +126,7 @@ public final class PredixyConfig {
 
     /** The same with the clients' door elsewhere. */
     public PredixyConfig at(Address door) {
-        return new PredixyConfig(lines, door, places);
+        return new PredixyConfig(fileName, lines, door, places);
     }
 
     /**
@@ -145,7 +148,7 @@ public final class PredixyConfig {
                         + groups.size() + " masters to stand for them");
             }
         }
-        return new PredixyConfig(lines, bind, moved);
+        return new PredixyConfig(fileName, lines, bind, moved);
     }
 
     private static void replace(List<ServersConfig.Seed> named, List<Address> others, Map<Address, Address> moved) {
@@ -166,14 +169,14 @@ public final class PredixyConfig {
                 others.add(line);
             }
         }
-        return new PredixyConfig(others, bind, places);
+        return new PredixyConfig(fileName, others, bind, places);
     }
 
     /** The same with further lines at its end. */
     public PredixyConfig and(String text) {
         List<ConfNode> all = new ArrayList<>(lines);
         all.addAll(ConfParser.parse(new IncludeStack.File(ConfigSource.of("further lines", text)), NO_INCLUDES));
-        return new PredixyConfig(all, bind, places);
+        return new PredixyConfig(fileName, all, bind, places);
     }
 
     /**
@@ -182,7 +185,7 @@ public final class PredixyConfig {
      * @throws IllegalArgumentException if predixy would not start with it; the message names the line and the cause
      */
     public static PredixyConfig of(IncludeStack.File file, Includes includes) {
-        return new PredixyConfig(ConfParser.parse(file, includes), null, Map.of());
+        return new PredixyConfig(file.source().name(), ConfParser.parse(file, includes), null, Map.of());
     }
 
     /** Reads configuration text, which cannot include files. Error messages call it {@code name}. */

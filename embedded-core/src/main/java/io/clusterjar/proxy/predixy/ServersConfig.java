@@ -87,14 +87,15 @@ final class ServersConfig {
     }
 
     /** The one pool that a file must have. */
-    static ServersConfig of(Map<String, ConfNode> lines, Map<Address, Address> places) {
+    static ServersConfig of(String fileName, Map<String, ConfNode> lines, Map<Address, Address> places) {
         ConfNode cluster = lines.get("clusterserverpool");
         ConfNode sentinel = lines.get("sentinelserverpool");
         ConfNode standalone = lines.get("standaloneserverpool");
         int count = (cluster == null ? 0 : 1) + (sentinel == null ? 0 : 1) + (standalone == null ? 0 : 1);
         if (count != 1) {
-            throw new IllegalArgumentException("there are " + count + " server pools; predixy wants one of "
-                    + "ClusterServerPool, SentinelServerPool, StandaloneServerPool");
+            throw new IllegalArgumentException(
+                    fileName + ": there are " + count + " server pools; predixy wants one of "
+                            + "ClusterServerPool, SentinelServerPool, StandaloneServerPool");
         }
         return cluster != null
                 ? new ServersConfig(cluster, Source.CLUSTER, places)

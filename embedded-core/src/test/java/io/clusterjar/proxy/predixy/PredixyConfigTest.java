@@ -131,7 +131,7 @@ class PredixyConfigTest {
                 "MaxMemory much | predixy.conf:1: MaxMemory=much is no size, such as 100M or 2G",
                 "} | predixy.conf:1: a brace is closed that was not opened",
                 "Authority { | predixy.conf:1: the block Authority has no closing brace",
-                "LocalDC bj | LocalDC=bj is none of DataCenter { .. }",
+                "LocalDC bj | predixy.conf: LocalDC=bj is none of DataCenter { .. }",
             })
     void shouldSayWhatIsWrongAndWhere(String line, String message) {
         assertThatIllegalArgumentException()
@@ -143,7 +143,7 @@ class PredixyConfigTest {
     void shouldWantOnePoolWithWhatItNeeds() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read("Name x\n"))
-                .withMessageStartingWith("there are 0 server pools");
+                .withMessageStartingWith("predixy.conf: there are 0 server pools");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read("StandaloneServerPool {\nGroup a {\n+ h:1\n}\nGroup b {\n+ h:2\n}\n}\n"))
                 .withMessageContaining("has several groups, so it wants Hash and Distribution");
