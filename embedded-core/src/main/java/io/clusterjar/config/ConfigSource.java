@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * The decoded content of a configuration file. All formats share this decoder: {@code redis.conf},
  * {@code sentinel.conf}, ACL files, {@code nutcracker.yml} and {@code predixy.conf}. Immutable.
  *
- * <p>{@link #text()} is a byte string, with one char per byte. Passwords and key patterns are binary, so files in UTF-8,
- * Latin-1 or any other superset of ASCII keep their bytes. UTF-16 and UTF-32 are converted to UTF-8. Byte order marks
- * are removed, and every line ends with LF. {@link #encode} restores the encoding and the line separator.
+ * <p>{@link #text()} is a byte string, with one char per byte. Passwords and key patterns are binary, so files in
+ * UTF-8, Latin-1 or any other superset of ASCII keep their bytes. UTF-16 and UTF-32 are converted to UTF-8. Byte order
+ * marks are removed, and every line ends with LF. {@link #encode} restores the encoding and the line separator.
  */
 public final class ConfigSource {
     /** The size limit of a configuration file. */
