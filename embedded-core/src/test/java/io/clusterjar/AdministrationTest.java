@@ -164,6 +164,18 @@ class AdministrationTest {
     }
 
     @Test
+    void shouldMoveKeysWhenThePasswordOfTheTargetHasChanged() {
+        try (EmbeddedCluster cluster = filled(Lockdown.PASSWORD.cluster().startStepped(1))) {
+            ClusterNode target = cluster.masterOf("b");
+            target.execute("CONFIG", "SET", "requirepass", "rotated");
+
+            cluster.reshard("a").to(target);
+
+            assertOnlyShardWithKeys(cluster, target);
+        }
+    }
+
+    @Test
     void shouldReloadTheAofWhenAReshardWroteDisabledCommands() {
         try (EmbeddedCluster cluster =
                 filled(Lockdown.DISABLED.cluster().config("appendonly", "yes").startStepped(1))) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class SettledAtStartTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"CLUSTER_NAMES", "CLUSTER_TLS", "STANDALONE", "SENTINEL_NAMES"})
     void shouldReportTheFinalTopologyWhenADirectoryIsReopened(Setup setup, @TempDir Path directory) {

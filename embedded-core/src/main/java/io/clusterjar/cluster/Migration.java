@@ -87,7 +87,7 @@ final class Migration {
         preambleReplies = 0;
         byte[] password = order.password;
         byte[] user = order.user;
-        if (password != null && !order.administrative) {
+        if (password != null) {
             out.array(user == null ? 2 : 3);
             out.bulk("AUTH");
             if (user != null) {

@@ -179,6 +179,9 @@ public final class ConnectionCommands implements CommandGroup {
         if (args.count() > 3) {
             throw CommandError.syntax();
         }
+        if (own.session().isAdministrative()) {
+            return call.reply().ok(); // a reshard sends AUTH as redis-cli does, but keeps its superuser
+        }
         if (args.count() == 2 && own.engine().access().users().first().needsNoPassword()) {
             throw new CommandError(Access.NO_PASSWORD_CONFIGURED);
         }
