@@ -202,7 +202,9 @@ public final class EmbeddedSentinel extends RedisDeployment {
         return replicated() && sentinels.stream().allMatch(sentinel -> sentinel.isSettled(names));
     }
 
-    /** Clients skip a replica with {@code master-link-status err}, so sentinels must not report that after the start. */
+    /**
+     * Clients skip a replica with {@code master-link-status err}, so sentinels must not report that after the start.
+     */
     @Override
     void announce() {
         query(() -> {

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A start skips the handshakes of the cluster bus and of Sentinel. When it returns, servers must already report what these
- * protocols would have told them.
+ * A start skips the handshakes of the cluster bus and of Sentinel. When it returns, servers must already report what
+ * these protocols would have told them.
  */
 class SettledAtStartTest {
     /** Binding 127.0.0.2 needs an interface alias on macOS, so these set-ups run in virtual time only. */

@@ -92,8 +92,8 @@ public final class CommandTable {
     }
 
     /**
-     * Finds a command of the replication stream or the AOF. The commands that a slot migration propagates also keep their
-     * original names. Otherwise replicas would lose migrated keys when one of them is renamed.
+     * Finds a command of the replication stream or the AOF. The commands that a slot migration propagates also keep
+     * their original names. Otherwise replicas would lose migrated keys when one of them is renamed.
      */
     @Nullable
     Command findPropagated(Args args) {

@@ -10,8 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated new connection that predicts authentication, ACL and unknown-command errors. It runs no command and leaves
- * no trace in statistics or in {@code ACL LOG}. Arguments have one char per byte. Used while the node is at a safepoint.
+ * A simulated new connection that predicts authentication, ACL and unknown-command errors. It runs no command and
+ * leaves no trace in statistics or in {@code ACL LOG}. Arguments have one char per byte. Used while the node is at a
+ * safepoint.
  */
 public final class DryRun {
     private final Engine engine;

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies that replicas and sentinels can use the servers that they connect to. As in Redis, these links are subject to
- * ACL rules and renamed commands. A rejected link retries forever, so waiting for it could only time out. Used at a
+ * Verifies that replicas and sentinels can use the servers that they connect to. As in Redis, these links are subject
+ * to ACL rules and renamed commands. A rejected link retries forever, so waiting for it could only time out. Used at a
  * safepoint.
  */
 public final class LinkAccess {
@@ -93,8 +93,8 @@ public final class LinkAccess {
     }
 
     /**
-     * A replica tolerates NOAUTH and NOPERM for its PING, and falls back to SYNC if PSYNC fails. SYNC is not enough in a
-     * cluster, which hides replicas without an offset from its clients.
+     * A replica tolerates NOAUTH and NOPERM for its PING, and falls back to SYNC if PSYNC fails. SYNC is not enough in
+     * a cluster, which hides replicas without an offset from its clients.
      */
     private static @Nullable String handshakeError(DryRun link, boolean inCluster) {
         String ping = link.refusal("PING");

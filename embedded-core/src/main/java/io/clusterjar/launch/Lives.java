@@ -289,7 +289,9 @@ public final class Lives {
         return bytes;
     }
 
-    /** Runs a command like {@link #execute}, but under its original name, whatever {@code rename-command} configures. */
+    /**
+     * Runs a command like {@link #execute}, but under its original name, whatever {@code rename-command} configures.
+     */
     public byte[] administer(Member member, String... words) {
         return administer(member, utf8(words));
     }

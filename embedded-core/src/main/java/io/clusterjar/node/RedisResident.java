@@ -47,7 +47,9 @@ public interface RedisResident extends Resident {
      */
     byte[] execute(Args words);
 
-    /** Runs a command like {@link #execute}, but under its original name, whatever {@code rename-command} configures. */
+    /**
+     * Runs a command like {@link #execute}, but under its original name, whatever {@code rename-command} configures.
+     */
     default byte[] administer(Args words) {
         return execute(words);
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The ACL user through which a deployment controls its server processes. It is defined only if the application redefines
- * the default user, which may then be disabled or restricted. Immutable.
+ * The ACL user through which a deployment controls its server processes. It is defined only if the application
+ * redefines the default user, which may then be disabled or restricted. Immutable.
  */
 final class ControlUser {
     private static final String NAME = "clusterjar-control";

@@ -49,7 +49,9 @@ public final class SentinelBrain {
         options = new SentinelOptions(state, events, roster);
     }
 
-    /** Records that all replicas of a master are in sync, which the first INFO replies may have been too early to show. */
+    /**
+     * Records that all replicas of a master are in sync, which the first INFO replies may have been too early to show.
+     */
     public void onReplicasInSync(MonitoredMaster master) {
         for (KnownReplica replica : master.replicas.values()) {
             replica.masterLinkUp = true;
@@ -57,7 +59,9 @@ public final class SentinelBrain {
         }
     }
 
-    /** Returns the {@code AUTH} request that this sentinel sends to {@code instance}, or no arguments if it sends none. */
+    /**
+     * Returns the {@code AUTH} request that this sentinel sends to {@code instance}, or no arguments if it sends none.
+     */
     public List<String> loginFor(Instance instance) {
         return contacts.loginFor(instance);
     }
