@@ -116,7 +116,9 @@ public final class ClientDoors {
                 && !config.text(ConfigKey.BIND).isEmpty();
     }
 
-    /** Returns true if a server with this {@code bind} setting accepts connections from this machine at {@code host}. */
+    /**
+     * Returns true if a server with this {@code bind} setting accepts connections from this machine at {@code host}.
+     */
     public static boolean isBoundTo(ServerConfig config, Address home, String host) {
         Address wanted = new Address(host, home.port()).nearby();
         List<Interface> interfaces = Interface.of(config);
@@ -166,7 +168,10 @@ public final class ClientDoors {
         return again;
     }
 
-    /** Closes the listeners that {@code CONFIG SET} has moved. Restoring {@link #atHome} reopens them at their first ports. */
+    /**
+     * Closes the listeners that {@code CONFIG SET} has moved. Restoring {@link #atHome} reopens them at their first
+     * ports.
+     */
     public void releaseMovedPorts() {
         for (Entrance entrance : List.of(plain, tls)) {
             if (!config.text(entrance.portKey).equals(atHome.get(entrance.portKey))) {
