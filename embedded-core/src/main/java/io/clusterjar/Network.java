@@ -260,6 +260,22 @@ public final class Network {
             return new Link(launcher, network, links.on(Plane.inner(planes)));
         }
 
+        /**
+         * Restricts the links to these planes.
+         *
+         * @param planes one or more
+         * @deprecated Use {@link #on}.
+         * @since 0.1.0
+         */
+        @Deprecated(since = "0.1.0")
+        public Link planes(Plane... planes) {
+            Objects.requireNonNull(planes, "planes");
+            if (planes.length == 0) {
+                throw new IllegalArgumentException("planes=[] must name at least one plane");
+            }
+            return on(planes[0], planes);
+        }
+
         /** Everything takes {@code latency} of cluster time longer. */
         public Fault latency(Duration latency) {
             Objects.requireNonNull(latency, "latency");

@@ -9,6 +9,8 @@ import io.clusterjar.ClientView;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.HeldMessages;
+import io.clusterjar.Network;
+import io.clusterjar.Plane;
 import io.clusterjar.check.Succession;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
@@ -84,6 +86,23 @@ class DeprecatedApiTest {
 
             assertThat(pings.held()).isZero();
             assertThat(pings.isActive()).isTrue();
+        }
+    }
+
+    @Test
+    void shouldRestrictALinkWhenItsPlanesAreGiven() {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).startStepped(1)) {
+            Network.Link link = redis.network().link(redis.node(0), redis.node(1));
+            Duration latency = Duration.ofSeconds(1);
+
+            assertThat(link.planes(Plane.BUS, Plane.REPLICATION)
+                            .latency(latency)
+                            .description())
+                    .isEqualTo(link.on(Plane.BUS, Plane.REPLICATION)
+                            .latency(latency)
+                            .description())
+                    .isNotEqualTo(link.latency(latency).description());
+            assertThatIllegalArgumentException().isThrownBy(link::planes);
         }
     }
 
