@@ -3,6 +3,7 @@ package io.clusterjar.simulation;
 import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.RedisErrorException;
 import io.clusterjar.launch.Member;
 import io.clusterjar.simulation.client.SimulatedClient;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Clients that stand beside nodes, one beside each, on whatever side of a partition that is: every so often one of them
@@ -27,12 +29,16 @@ import java.util.random.RandomGenerator;
  * <p>They add members to 24 sets, forty times a second, and beside each a key that lives for 700 ms. Immutable; runs
  * may share it.
  *
+ * <p>The clients use the default user. The run fails if a node denies them access, because invariants about writes
+ * would otherwise pass without checking anything.
+ *
  * @since 0.1.0
  */
 public final class WritesBesideNodes implements Workload {
     private static final Duration PAUSE = Duration.ofMillis(25);
     private static final int KEYS = 24;
     private static final String SHORT_LIFE_MS = "700";
+    private static final List<String> ACCESS_ERRORS = List.of("NOAUTH", "NOPERM", "ERR unknown command");
 
     /** Writes that begin with the run. */
     public WritesBesideNodes() {}
@@ -46,6 +52,7 @@ public final class WritesBesideNodes implements Workload {
         private final Run run;
         private final RandomGenerator random;
         private int written;
+        private @Nullable RedisErrorException denied;
 
         Writer(Run run) {
             this.run = run;
@@ -53,6 +60,12 @@ public final class WritesBesideNodes implements Workload {
         }
 
         void next() {
+            if (denied != null) {
+                throw new IllegalStateException(
+                        "WritesBesideNodes needs SADD and SET as the default user, but a node replied: "
+                                + denied.getMessage(),
+                        denied);
+            }
             if (run.isOver()) {
                 return;
             }
@@ -82,9 +95,18 @@ public final class WritesBesideNodes implements Workload {
             if (client.neighbour() != owner) {
                 client.placeWith(owner).recordIn(run.history());
             }
-            CompletableFuture<?> unused = client.executeAsync(owner, "SADD", key, "m" + number);
-            CompletableFuture<?> unusedToo =
-                    client.executeAsync(owner, "SET", "short{" + key + "}" + number, "x", "PX", SHORT_LIFE_MS);
+            CompletableFuture<?> unused =
+                    client.executeAsync(owner, "SADD", key, "m" + number).whenComplete(this::checkAccess);
+            CompletableFuture<?> unusedToo = client.executeAsync(
+                            owner, "SET", "short{" + key + "}" + number, "x", "PX", SHORT_LIFE_MS)
+                    .whenComplete(this::checkAccess);
+        }
+
+        private void checkAccess(@Nullable Object reply, @Nullable Throwable failure) {
+            if (failure instanceof RedisErrorException error
+                    && ACCESS_ERRORS.stream().anyMatch(String.valueOf(error.getMessage())::startsWith)) {
+                denied = error;
+            }
         }
     }
 }
