@@ -157,12 +157,12 @@ public final class DeploymentSpec {
             if (ring != null) {
                 StartChecks.requireNoCertificateFiles(all);
             }
-            LaunchSpec known = ring == null ? all : all.with(config -> show(ring, config));
+            LaunchSpec known = all.with(ring == null ? this::shareCertificates : config -> show(ring, config));
             return start(
                     known,
                     formation(),
                     new LiveWorld(launch.name(), seed == null ? LiveWorld.drawSeed() : seed, launch.eventLoops()),
-                    ring == null ? null : new Tls(ring));
+                    ring == null ? userCertificates() : new Tls(ring));
         } catch (RuntimeException | Error e) {
             if (ring != null) {
                 ring.delete();
@@ -209,6 +209,17 @@ public final class DeploymentSpec {
 
     private LaunchSpec complete(boolean live) {
         return sentinels == null ? launch : launch.and(sentinels.places(live));
+    }
+
+    private @Nullable Tls userCertificates() {
+        return config().text(ConfigKey.TLS_CERT_FILE).isEmpty() ? null : new Tls(config());
+    }
+
+    /** Gives the user's certificates to the sentinels, unless they have their own. */
+    private void shareCertificates(ServerConfig member) {
+        if (member.number(ConfigKey.PORT) == 0 && member.text(ConfigKey.TLS_CERT_FILE).isEmpty()) {
+            Tls.CERTIFICATE_KEYS.forEach(key -> member.set(key, config().text(key)));
+        }
     }
 
     private boolean needsCertificates() {

@@ -1,7 +1,13 @@
 package io.clusterjar;
 
+import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ServerConfig;
+import io.clusterjar.net.TlsSettings.KeyFiles;
 import io.clusterjar.runtime.tls.KeyRing;
+import io.clusterjar.runtime.tls.UserCertificates;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -14,24 +20,92 @@ import org.jspecify.annotations.Nullable;
  * redis-cli --tls --cacert ... --cert ... --key ... -p ...
  * }</pre>
  *
- * <p>The certificates were made for this deployment, and nobody else trusts them; the files are gone when it is closed.
- * Any thread.
+ * <p>By default the certificates are generated for this deployment, and their files are deleted when it is closed. With
+ * {@code tls-cert-file}, the methods return the user's own: the CA of {@code tls-ca-cert-file}, and the certificate of
+ * {@code tls-client-cert-file} or else {@code tls-cert-file}. These files are read at the first call. Thread-safe.
  *
  * @since 0.1.0
  */
 public final class Tls {
-    private final KeyRing ring;
+    /** The parameters that name the user's own certificates. */
+    static final List<ConfigKey> CERTIFICATE_KEYS = List.of(
+            ConfigKey.TLS_CERT_FILE,
+            ConfigKey.TLS_KEY_FILE,
+            ConfigKey.TLS_KEY_FILE_PASS,
+            ConfigKey.TLS_CLIENT_CERT_FILE,
+            ConfigKey.TLS_CLIENT_KEY_FILE,
+            ConfigKey.TLS_CLIENT_KEY_FILE_PASS,
+            ConfigKey.TLS_CA_CERT_FILE,
+            ConfigKey.TLS_CA_CERT_DIR);
+
+    private final @Nullable UserCertificates userCertificates;
+    private @Nullable KeyRing ring;
+    private boolean deleted;
     private volatile @Nullable SSLContext context;
 
     Tls(KeyRing ring) {
         this.ring = ring;
+        userCertificates = null;
+    }
+
+    /** Uses the certificates that {@code config} names. */
+    Tls(ServerConfig config) {
+        userCertificates = new UserCertificates(
+                new KeyFiles(
+                        config.text(ConfigKey.TLS_CERT_FILE),
+                        config.text(ConfigKey.TLS_KEY_FILE),
+                        config.text(ConfigKey.TLS_KEY_FILE_PASS)),
+                new KeyFiles(
+                        config.text(ConfigKey.TLS_CLIENT_CERT_FILE),
+                        config.text(ConfigKey.TLS_CLIENT_KEY_FILE),
+                        config.text(ConfigKey.TLS_CLIENT_KEY_FILE_PASS)),
+                config.text(ConfigKey.TLS_CA_CERT_FILE),
+                config.text(ConfigKey.TLS_CA_CERT_DIR));
+    }
+
+    private synchronized KeyRing ring() {
+        if (ring == null) {
+            if (deleted) {
+                throw new ClusterjarException("The certificates are not available because the deployment is closed");
+            }
+            ring = Objects.requireNonNull(userCertificates).read();
+        }
+        return ring;
+    }
+
+    private KeyRing clientRing() {
+        if (!hasClientCertificate()) {
+            throw new ClusterjarException("There is no certificate that the nodes accept from clients. Set "
+                    + "tls-client-cert-file to one that allows client authentication and is signed by tls-ca-cert-file");
+        }
+        return ring();
+    }
+
+    /**
+     * Returns true if the certificates were generated, and false if they are those of {@code tls-cert-file}.
+     *
+     * @since 0.1.0
+     */
+    public boolean isGenerated() {
+        return userCertificates == null;
+    }
+
+    /**
+     * Returns false if the user's own certificates include none that the nodes accept from a client. Then
+     * {@link #clientCertificate()} and {@link #clientKey()} throw, {@link #keyStore()} is empty, and
+     * {@link #sslContext()} presents no certificate.
+     *
+     * @since 0.1.0
+     */
+    public boolean hasClientCertificate() {
+        return ring().hasClient();
     }
 
     /** Trusts the nodes, and shows them a certificate that they trust. The same one each time, so sessions go on. */
     public SSLContext sslContext() {
         SSLContext made = context;
         if (made == null) {
-            made = ring.clientContext();
+            made = ring().clientContext();
             context = made;
         }
         return made;
@@ -39,27 +113,27 @@ public final class Tls {
 
     /** The certificate that vouches for all others, as PEM: {@code --cacert} of {@code redis-cli}. */
     public Path caCertificate() {
-        return ring.authorityFile();
+        return ring().authorityFile();
     }
 
     /** A certificate for clients, as PEM: {@code --cert} of {@code redis-cli}. */
     public Path clientCertificate() {
-        return ring.clientFile();
+        return clientRing().clientFile();
     }
 
-    /** Its private key, as PEM of the form PKCS #8 and not encrypted: {@code --key} of {@code redis-cli}. */
+    /** Its private key as unencrypted PEM (PKCS #8, if generated): {@code --key} of {@code redis-cli}. */
     public Path clientKey() {
-        return ring.clientKeyFile();
+        return clientRing().clientKeyFile();
     }
 
     /** {@link #caCertificate()} in a key store of the type PKCS12. */
     public Path trustStore() {
-        return ring.trustStore();
+        return ring().trustStore();
     }
 
     /** {@link #clientCertificate()} and its key in a key store of the type PKCS12. */
     public Path keyStore() {
-        return ring.keyStore();
+        return ring().keyStore();
     }
 
     /** The password of both stores. */
@@ -67,12 +141,15 @@ public final class Tls {
         return KeyRing.STORE_PASSWORD;
     }
 
-    void delete() {
-        ring.delete();
+    synchronized void delete() {
+        deleted = true;
+        if (ring != null) {
+            ring.delete();
+        }
     }
 
     @Override
     public String toString() {
-        return "certificates beside " + caCertificate();
+        return userCertificates == null ? "certificates beside " + caCertificate() : userCertificates.server().toString();
     }
 }

@@ -2,6 +2,7 @@ package io.clusterjar.check;
 
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.EmbeddedRedis;
+import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
 import java.util.function.Supplier;
 
@@ -11,31 +12,56 @@ import java.util.function.Supplier;
  * @since 0.1.0
  */
 public interface Scene {
-    /** What is observed: a cluster, or a standalone deployment. */
+    /** What is observed: a cluster, a standalone deployment or a Sentinel deployment. */
     RedisDeployment deployment();
 
     /**
      * The cluster.
      *
-     * @throws IllegalStateException when it is a standalone deployment
+     * @throws IllegalStateException if the deployment is not a cluster
      */
     default EmbeddedCluster cluster() {
         if (deployment() instanceof EmbeddedCluster cluster) {
             return cluster;
         }
-        throw new IllegalStateException("this is a standalone deployment: redis() has it");
+        throw wrongKind("cluster()");
     }
 
     /**
      * The standalone deployment.
      *
-     * @throws IllegalStateException when it is a cluster
+     * @throws IllegalStateException if the deployment is a cluster or has sentinels
      */
     default EmbeddedRedis redis() {
         if (deployment() instanceof EmbeddedRedis redis) {
             return redis;
         }
-        throw new IllegalStateException("this is a cluster: cluster() has it");
+        throw wrongKind("redis()");
+    }
+
+    /**
+     * Returns the Sentinel deployment.
+     *
+     * @throws IllegalStateException if the deployment has no sentinels
+     * @since 0.1.0
+     */
+    default EmbeddedSentinel sentinel() {
+        if (deployment() instanceof EmbeddedSentinel sentinel) {
+            return sentinel;
+        }
+        throw wrongKind("sentinel()");
+    }
+
+    private IllegalStateException wrongKind(String accessor) {
+        String advice;
+        if (deployment() instanceof EmbeddedCluster) {
+            advice = "a cluster; use cluster()";
+        } else if (deployment() instanceof EmbeddedSentinel) {
+            advice = "a Sentinel deployment; use sentinel()";
+        } else {
+            advice = "a standalone deployment; use redis()";
+        }
+        return new IllegalStateException(accessor + " is not available because this is " + advice);
     }
 
     /** Milliseconds of cluster time since the scene began. */

@@ -1,13 +1,15 @@
 package io.clusterjar.junit5;
 
-import io.clusterjar.ClusterjarException;
+import io.clusterjar.ClientView;
 import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.Tls;
+import io.clusterjar.ServerNode;
+import io.clusterjar.integration.MasterSuccessor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
@@ -84,20 +86,20 @@ final class ClientParameters {
                 request.deployment().password(),
                 master,
                 request.deployment() instanceof EmbeddedSentinel redis ? redis.sentinelPassword() : "",
-                request.deployment().usesTls() ? tls(request) : null);
+                request.deployment().usesTls() ? request.deployment().tls() : null,
+                successor(request, master));
         ExtensionContext context = request.context();
         String key = Deployments.key(request.type().getName() + " of " + master + " at " + addresses, context);
         return Deployments.computed(context, key, Running.class, () -> create(request, known, wanted))
                 .value();
     }
 
-    private static Tls tls(ParameterRequest request) {
-        try {
-            return request.deployment().tls();
-        } catch (ClusterjarException e) {
-            throw request.wrong("knows only certificates that are made at the start, and " + request.source()
-                    + " has others; make a client with these yourself");
+    private static @Nullable MasterSuccessor successor(ParameterRequest request, String master) {
+        if (master.isEmpty()) {
+            return null;
         }
+        ClientView view = request.view().orElse(null);
+        return new MasterSuccessor((EmbeddedSentinel) request.deployment(), master, view == null ? ServerNode::port : view::portOf);
     }
 
     /** The name of the master that a client asks sentinels for; empty when it asks none. */

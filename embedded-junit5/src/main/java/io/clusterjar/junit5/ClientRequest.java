@@ -1,6 +1,7 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
+import io.clusterjar.integration.MasterSuccessor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param master under which name sentinels, which the addresses are, know whom it talks to; empty when there are none
  * @param sentinelPassword that of these sentinels; empty when they want none
  * @param tls what it needs to connect by TLS; null when it has to come without
+ * @param successor redirects connections to a crashed master; null unless the client asks sentinels
  */
 record ClientRequest(
         Class<?> type,
@@ -22,10 +24,16 @@ record ClientRequest(
         String password,
         String master,
         String sentinelPassword,
-        @Nullable Tls tls) {
+        @Nullable Tls tls,
+        @Nullable MasterSuccessor successor) {
     /** Whether it asks sentinels for its master. */
     boolean asksSentinels() {
         return !master.isEmpty();
+    }
+
+    /** Returns false for the user's own certificates, which often name production hosts. Their chain is verified. */
+    boolean verifiesHostName() {
+        return tls == null || tls.isGenerated();
     }
 
     String firstHost() {

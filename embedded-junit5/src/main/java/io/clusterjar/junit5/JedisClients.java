@@ -1,11 +1,12 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
+import io.clusterjar.integration.MasterSuccessor;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.SSLParameters;
-import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -15,6 +16,7 @@ import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.RedisSentinelClient;
+import redis.clients.jedis.providers.SentineledConnectionProvider;
 
 /**
  * Clients of Jedis, 4 to 8. The older have no {@code RedisClusterClient} and {@code RedisClient}, the newer no
@@ -89,13 +91,8 @@ final class JedisClients implements ClientLibrary {
     private static Client sentineled(ClientRequest request) {
         try {
             Object client = Class.forName(PACKAGE + "JedisSentineled", true, Jedis.class.getClassLoader())
-                    .getConstructor(
-                            String.class,
-                            JedisClientConfig.class,
-                            GenericObjectPoolConfig.class,
-                            Set.class,
-                            JedisClientConfig.class)
-                    .newInstance(request.master(), config(request), pool(), all(request), sentinelConfig(request));
+                    .getConstructor(SentineledConnectionProvider.class)
+                    .newInstance(SentinelProvider.create(request));
             return Client.of((AutoCloseable) client);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("JedisSentineled could not be made", e);
@@ -115,15 +112,15 @@ final class JedisClients implements ClientLibrary {
     }
 
     private static JedisClientConfig config(ClientRequest request) {
-        return config(request, request.password());
+        return configBuilder(request, request.password()).build();
     }
 
     /** Sentinels have a password of their own, if any. */
     private static JedisClientConfig sentinelConfig(ClientRequest request) {
-        return config(request, request.sentinelPassword());
+        return configBuilder(request, request.sentinelPassword()).build();
     }
 
-    private static JedisClientConfig config(ClientRequest request, String password) {
+    private static DefaultJedisClientConfig.Builder configBuilder(ClientRequest request, String password) {
         DefaultJedisClientConfig.Builder builder = DefaultJedisClientConfig.builder()
                 .connectionTimeoutMillis(CONNECT_TIMEOUT_MS)
                 .socketTimeoutMillis(TIMEOUT_MS);
@@ -132,15 +129,15 @@ final class JedisClients implements ClientLibrary {
         }
         Tls tls = request.tls();
         if (tls != null) {
-            secure(builder, tls);
+            secure(builder, tls, request.verifiesHostName());
         }
-        return builder.build();
+        return builder;
     }
 
     @SuppressWarnings("deprecation") // Older versions know no other way.
-    private static void secure(DefaultJedisClientConfig.Builder builder, Tls tls) {
+    private static void secure(DefaultJedisClientConfig.Builder builder, Tls tls, boolean verifiesHostName) {
         SSLParameters checked = new SSLParameters();
-        checked.setEndpointIdentificationAlgorithm("HTTPS"); // or it would take anybody whom the authority knows
+        checked.setEndpointIdentificationAlgorithm(verifiesHostName ? "HTTPS" : "");
         builder.ssl(true).sslSocketFactory(tls.sslContext().getSocketFactory()).sslParameters(checked);
     }
 
@@ -154,14 +151,14 @@ final class JedisClients implements ClientLibrary {
     private static final class OldCluster {
         @SuppressWarnings("deprecation")
         static Client create(ClientRequest request) {
-            return Client.of(new JedisCluster(all(request), config(request), ATTEMPTS, ATTEMPTS_LAST, pool()));
+            return Client.of(new JedisCluster(new RotatingSet<>(all(request)), config(request), ATTEMPTS, ATTEMPTS_LAST, pool()));
         }
     }
 
     private static final class NewCluster {
         static Client create(ClientRequest request) {
             RedisClusterClient client = RedisClusterClient.builder()
-                    .nodes(all(request))
+                    .nodes(new RotatingSet<>(all(request)))
                     .clientConfig(config(request))
                     .maxAttempts(ATTEMPTS)
                     .maxTotalRetriesDuration(ATTEMPTS_LAST)
@@ -171,14 +168,24 @@ final class JedisClients implements ClientLibrary {
         }
     }
 
+    /** A class of its own, because Jedis 4 has no Sentinel provider. */
+    private static final class SentinelProvider {
+        static SentineledConnectionProvider create(ClientRequest request) {
+            MasterSuccessor successor = Objects.requireNonNull(request.successor());
+            JedisClientConfig config = configBuilder(request, request.password())
+                    .hostAndPortMapper(address -> new HostAndPort(address.getHost(), successor.resolve(address.getPort())))
+                    .build();
+            return new JedisSentinelProvider(request.master(), config, pool(), all(request), sentinelConfig(request), successor);
+        }
+    }
+
     private static final class NewSentineled {
         static Client create(ClientRequest request) {
             return Client.of(RedisSentinelClient.builder()
                     .masterName(request.master())
                     .sentinels(all(request))
-                    .sentinelClientConfig(sentinelConfig(request))
                     .clientConfig(config(request))
-                    .poolConfig(pool())
+                    .connectionProvider(SentinelProvider.create(request))
                     .build());
         }
     }

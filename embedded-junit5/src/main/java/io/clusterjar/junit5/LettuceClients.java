@@ -1,26 +1,30 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.Tls;
+import io.clusterjar.integration.MasterSuccessor;
 import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.SslOptions;
+import io.lettuce.core.SslVerifyMode;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode.NodeFlag;
-import io.lettuce.core.codec.StringCodec;
-import io.lettuce.core.masterreplica.MasterReplica;
+import io.lettuce.core.internal.HostAndPort;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultClientResources;
 import io.lettuce.core.resource.Delay;
+import io.lettuce.core.resource.MappingSocketAddressResolver;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** Clients of Lettuce. Each has threads of its own, which end with it. */
@@ -49,11 +53,16 @@ final class LettuceClients implements ClientLibrary {
 
     @Override
     public Client create(ClientRequest request) {
-        ClientResources resources = DefaultClientResources.builder()
+        ClientResources.Builder builder = DefaultClientResources.builder()
                 .ioThreadPoolSize(THREADS)
                 .computationThreadPoolSize(THREADS)
-                .reconnectDelay(Delay.exponential(Duration.ZERO, MAX_RECONNECT_DELAY, 2, TimeUnit.MILLISECONDS))
-                .build();
+                .reconnectDelay(Delay.exponential(Duration.ZERO, MAX_RECONNECT_DELAY, 2, TimeUnit.MILLISECONDS));
+        MasterSuccessor successor = request.successor();
+        if (successor != null) {
+            builder.socketAddressResolver(MappingSocketAddressResolver.create(
+                    (HostAndPort address) -> HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));
+        }
+        ClientResources resources = builder.build();
         return request.cluster() ? cluster(request, resources) : standalone(request, resources);
     }
 
@@ -70,7 +79,7 @@ final class LettuceClients implements ClientLibrary {
                         .enableAdaptiveRefreshTrigger(ClusterTopologyRefreshOptions.RefreshTrigger.values())
                         .adaptiveRefreshTriggersTimeout(REFRESH_AFTER_TRIGGER.multipliedBy(rarer))
                         .build())
-                .nodeFilter(node -> !node.is(NodeFlag.FAIL)) // what waits for a failed node goes to its successor
+                .nodeFilter(LettuceClients::isInTopology)
                 .socketOptions(SocketOptions.builder()
                         .connectTimeout(request.tls() == null ? CONNECT_TIMEOUT : CONNECT_TIMEOUT_OVER_TLS)
                         .build())
@@ -88,6 +97,14 @@ final class LettuceClients implements ClientLibrary {
         }
     }
 
+    /**
+     * Keeps a failed master until another node owns its slots. Lettuce rejects commands for a slot without an owner, and
+     * resends the commands queued for a node only when that node leaves the topology.
+     */
+    private static boolean isInTopology(RedisClusterNode node) {
+        return !node.is(NodeFlag.FAIL) || !node.getSlots().isEmpty();
+    }
+
     private static Object clusterValue(String type, RedisClusterClient client) {
         if (type.equals("RedisClusterClient")) {
             return client;
@@ -97,7 +114,9 @@ final class LettuceClients implements ClientLibrary {
     }
 
     private static Client standalone(ClientRequest request, ClientResources resources) {
-        RedisClient client = RedisClient.create(resources, target(request));
+        RedisClient client = request.type().getSimpleName().equals("StatefulRedisMasterReplicaConnection")
+                ? new LettuceSentinelClient(resources, target(request), Objects.requireNonNull(request.successor()))
+                : RedisClient.create(resources, target(request));
         client.setOptions(ClientOptions.builder()
                 .sslOptions(ssl(request))
                 .timeoutOptions(TimeoutOptions.enabled(timeout(request)))
@@ -117,6 +136,7 @@ final class LettuceClients implements ClientLibrary {
         RedisURI.Builder builder = RedisURI.builder()
                 .withSentinelMasterId(request.master())
                 .withSsl(request.tls() != null)
+                .withVerifyPeer(verifyMode(request))
                 .withTimeout(timeout(request));
         if (!request.password().isEmpty()) {
             builder.withPassword(request.password().toCharArray());
@@ -129,8 +149,8 @@ final class LettuceClients implements ClientLibrary {
 
     private static Object standaloneValue(ClientRequest request, RedisClient client) {
         String type = request.type().getSimpleName();
-        if (type.equals("StatefulRedisMasterReplicaConnection")) {
-            return MasterReplica.connect(client, StringCodec.UTF8, target(request));
+        if (client instanceof LettuceSentinelClient sentinel) {
+            return sentinel.connectMasterReplica();
         }
         if (type.equals("RedisClient")) {
             return client;
@@ -150,6 +170,10 @@ final class LettuceClients implements ClientLibrary {
                         .build();
     }
 
+    private static SslVerifyMode verifyMode(ClientRequest request) {
+        return request.verifiesHostName() ? SslVerifyMode.FULL : SslVerifyMode.CA;
+    }
+
     private static Duration timeout(ClientRequest request) {
         return request.tls() == null ? TIMEOUT : TIMEOUT_OVER_TLS;
     }
@@ -159,6 +183,7 @@ final class LettuceClients implements ClientLibrary {
                 .withHost(ClientRequest.hostOf(address))
                 .withPort(ClientRequest.portOf(address))
                 .withSsl(request.tls() != null)
+                .withVerifyPeer(verifyMode(request))
                 .withTimeout(timeout(request));
         if (!password.isEmpty()) {
             builder.withPassword(password.toCharArray());

@@ -5,6 +5,7 @@ import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.lettuce.core.cluster.models.partitions.Partitions;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.lettuce.core.resource.ClientResources;
 import io.netty.util.concurrent.EventExecutor;
@@ -12,7 +13,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
@@ -29,6 +32,19 @@ final class QuietLettuce extends RedisClusterClient {
 
     QuietLettuce(ClientResources resources, List<RedisURI> nodes) {
         super(resources, nodes);
+    }
+
+    /** Prefers the views that know the latest election. Lettuce itself does not compare configuration epochs. */
+    @Override
+    protected Partitions determinePartitions(Partitions current, Map<RedisURI, Partitions> views) {
+        long newest = views.values().stream().mapToLong(QuietLettuce::slotEpochSum).max().orElse(0);
+        Map<RedisURI, Partitions> newestViews = new LinkedHashMap<>(views);
+        newestViews.values().removeIf(view -> slotEpochSum(view) < newest);
+        return super.determinePartitions(current, newestViews);
+    }
+
+    private static long slotEpochSum(Partitions view) {
+        return view.stream().mapToLong(node -> node.getConfigEpoch() * node.getSlots().size()).sum();
     }
 
     /**

@@ -10,6 +10,7 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.BaseConfig;
 import org.redisson.config.Config;
 import org.redisson.config.SentinelServersConfig;
+import org.redisson.config.SslVerificationMode;
 
 /** Clients of Redisson. */
 final class RedissonClients implements ClientLibrary {
@@ -28,6 +29,9 @@ final class RedissonClients implements ClientLibrary {
         Config config = new Config();
         config.setThreads(THREADS);
         config.setNettyThreads(THREADS);
+        if (!request.verifiesHostName()) {
+            config.setSslVerificationMode(SslVerificationMode.CA_ONLY);
+        }
         String[] urls = request.addresses().stream()
                 .map(address -> (request.tls() == null ? "redis://" : "rediss://") + address)
                 .toArray(String[]::new);

@@ -17,9 +17,10 @@ final class Certificates {
             return null;
         }
         Tls tls = deployment.tls();
-        PemSslStoreDetails shown = PemSslStoreDetails.forCertificate(
-                        tls.clientCertificate().toUri().toString())
-                .withPrivateKey(tls.clientKey().toUri().toString());
+        PemSslStoreDetails shown = tls.hasClientCertificate()
+                ? PemSslStoreDetails.forCertificate(tls.clientCertificate().toUri().toString())
+                        .withPrivateKey(tls.clientKey().toUri().toString())
+                : null;
         PemSslStoreDetails trusted =
                 PemSslStoreDetails.forCertificate(tls.caCertificate().toUri().toString());
         return SslBundle.of(new PemSslStoreBundle(shown, trusted));

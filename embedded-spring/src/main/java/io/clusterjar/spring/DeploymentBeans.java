@@ -55,6 +55,9 @@ final class DeploymentBeans {
         RedisProperties.contribute(deployment, login, database, context.getEnvironment());
         if (defaults == ClientDefaults.GENTLE) {
             RedisProperties.addGentleDefaults(context.getEnvironment().getPropertySources());
+            if (ClassUtils.isPresent("io.lettuce.core.RedisClient", LOADER)) {
+                GentleLettuce.register(beans, deployment);
+            }
         }
         if (ClassUtils.isPresent("org.springframework.boot.context.event.ApplicationFailedEvent", LOADER)) {
             StartFailure.endsOn(context, end);

@@ -110,11 +110,10 @@ final class RedisProperties {
             properties.put(
                     BUNDLE + "truststore.certificate",
                     tls.caCertificate().toUri().toString());
-            properties.put(
-                    BUNDLE + "keystore.certificate",
-                    tls.clientCertificate().toUri().toString());
-            properties.put(
-                    BUNDLE + "keystore.private-key", tls.clientKey().toUri().toString());
+            if (tls.hasClientCertificate()) {
+                properties.put(BUNDLE + "keystore.certificate", tls.clientCertificate().toUri().toString());
+                properties.put(BUNDLE + "keystore.private-key", tls.clientKey().toUri().toString());
+            }
         }
         if (environment.containsProperty(PREFIX + "url")) {
             properties.put(

@@ -58,6 +58,11 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         return new Credentials(key, List.copyOf(all));
     }
 
+    /** Returns true if a certificate of the chain is one of {@code trusted}, or was issued by one. */
+    boolean isTrustedBy(Collection<X509Certificate> trusted) {
+        return chain.stream().anyMatch(each -> trusted.contains(each) || issuer(each, trusted) != null);
+    }
+
     private static @Nullable X509Certificate issuer(X509Certificate issued, Collection<X509Certificate> known) {
         for (X509Certificate each : known) {
             if (each.getSubjectX500Principal().equals(issued.getIssuerX500Principal()) && hasSigned(each, issued)) {
@@ -114,9 +119,18 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
 
     /** A context for who has these credentials and believes those for whom {@code trusted} vouch. */
     public SSLContext context(Collection<X509Certificate> trusted) {
+        return context(new KeyManager[] {new Shown(this)}, trusted);
+    }
+
+    /** Returns a context for a client that presents no certificate. */
+    static SSLContext anonymousContext(Collection<X509Certificate> trusted) {
+        return context(new KeyManager[0], trusted);
+    }
+
+    private static SSLContext context(KeyManager[] keys, Collection<X509Certificate> trusted) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {new Shown(this)}, trust(trusted), null);
+            context.init(keys, trust(trusted), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("this JVM has no TLS: " + e, e);

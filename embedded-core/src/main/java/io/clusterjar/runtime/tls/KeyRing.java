@@ -14,23 +14,64 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Certificates and keys that are made for one deployment and thrown away with it: of an authority, of the nodes and of
  * their clients. They are files in a directory that only this user can read. Any thread.
+ *
+ * <p>A key ring for {@link UserCertificates} refers to the user's files where clients can use them as they are, and
+ * never deletes those.
  */
 public final class KeyRing {
     /** The password of key stores: some readers want one. */
     public static final String STORE_PASSWORD = "clusterjar";
 
     private final Path directory;
-    private final X509Certificate authority;
-    private final Credentials client;
+    private final List<X509Certificate> trusted;
+    private final @Nullable Credentials client;
+    private final Path authorityFile;
+    private final Path clientFile;
+    private final Path clientKeyFile;
 
-    private KeyRing(Path directory, X509Certificate authority, Credentials client) {
-        this.directory = directory;
-        this.authority = authority;
+    /** Writes each of the three files that is null into a new temporary directory. */
+    private KeyRing(
+            List<X509Certificate> trusted,
+            @Nullable Credentials client,
+            @Nullable Path authorityFile,
+            @Nullable Path clientFile,
+            @Nullable Path clientKeyFile)
+            throws IOException, GeneralSecurityException {
+        this.directory = deletedAtExit(Files.createTempDirectory("clusterjar-tls-"));
+        this.trusted = List.copyOf(trusted);
         this.client = client;
+        this.authorityFile = authorityFile != null ? authorityFile : directory.resolve("ca.crt");
+        this.clientFile = clientFile != null ? clientFile : directory.resolve("client.crt");
+        this.clientKeyFile = clientKeyFile != null ? clientKeyFile : directory.resolve("client.key");
+        if (authorityFile == null) {
+            StringBuilder text = new StringBuilder();
+            for (X509Certificate certificate : trusted) {
+                text.append(Pem.text(certificate));
+            }
+            write(this.authorityFile, text.toString());
+        }
+        if (client != null && clientFile == null) {
+            write(this.clientFile, Pem.text(client.chain().get(0)));
+        }
+        if (client != null && clientKeyFile == null) {
+            write(this.clientKeyFile, Pem.text(client.key()));
+        }
+    }
+
+    /** Returns a key ring for existing certificates. It has no files for the nodes. */
+    static KeyRing of(
+            List<X509Certificate> trusted,
+            @Nullable Credentials client,
+            @Nullable Path authorityFile,
+            Path clientFile,
+            @Nullable Path clientKeyFile)
+            throws IOException, GeneralSecurityException {
+        return new KeyRing(trusted, client, authorityFile, clientFile, clientKeyFile);
     }
 
     /**
@@ -44,13 +85,10 @@ public final class KeyRing {
         Credentials server = authority.issue("clusterjar node", hosts);
         Credentials client = authority.issue("clusterjar client", List.of());
         try {
-            Path directory = deletedAtExit(Files.createTempDirectory("clusterjar-tls-"));
-            KeyRing ring = new KeyRing(directory, authority.certificate(), client);
-            ring.write(ring.authorityFile(), Pem.text(authority.certificate()));
-            ring.write(ring.serverFile(), Pem.text(server.chain().get(0)));
-            ring.write(ring.serverKeyFile(), Pem.text(server.key()));
-            ring.write(ring.clientFile(), Pem.text(client.chain().get(0)));
-            ring.write(ring.clientKeyFile(), Pem.text(client.key()));
+            List<X509Certificate> trusted = List.of(authority.certificate());
+            KeyRing ring = new KeyRing(trusted, client, null, null, null);
+            write(ring.serverFile(), Pem.text(server.chain().get(0)));
+            write(ring.serverKeyFile(), Pem.text(server.key()));
             return ring;
         } catch (IOException e) {
             throw new UncheckedIOException("certificates cannot be written: " + e, e);
@@ -65,13 +103,13 @@ public final class KeyRing {
         return file;
     }
 
-    private void write(Path file, String text) throws IOException {
+    private static void write(Path file, String text) throws IOException {
         Files.write(deletedAtExit(file), text.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** The certificate of the authority. */
     public Path authorityFile() {
-        return directory.resolve("ca.crt");
+        return authorityFile;
     }
 
     /** The certificate of the nodes. */
@@ -86,25 +124,36 @@ public final class KeyRing {
 
     /** The certificate of clients. */
     public Path clientFile() {
-        return directory.resolve("client.crt");
+        return clientFile;
     }
 
     /** The key of clients. */
     public Path clientKeyFile() {
-        return directory.resolve("client.key");
+        return clientKeyFile;
+    }
+
+    /** Returns false if there is no client certificate: the key store is then empty. */
+    public boolean hasClient() {
+        return client != null;
     }
 
     /** A store with the authority's certificate, written when it is first asked for. */
     public Path trustStore() {
-        return store("truststore.p12", store -> store.setCertificateEntry("ca", authority));
+        return store("truststore.p12", store -> {
+            for (int i = 0; i < trusted.size(); i++) {
+                store.setCertificateEntry(i == 0 ? "ca" : "ca" + i, trusted.get(i));
+            }
+        });
     }
 
     /** A store with the clients' certificate and key, written when it is first asked for. */
     public Path keyStore() {
-        X509Certificate[] chain = {client.chain().get(0), authority};
-        return store(
-                "keystore.p12",
-                store -> store.setKeyEntry("client", client.key(), STORE_PASSWORD.toCharArray(), chain));
+        return store("keystore.p12", store -> {
+            if (client != null) {
+                X509Certificate[] chain = client.vouchedForBy(trusted).chain().toArray(new X509Certificate[0]);
+                store.setKeyEntry("client", client.key(), STORE_PASSWORD.toCharArray(), chain);
+            }
+        });
     }
 
     private interface Filling {
@@ -135,7 +184,7 @@ public final class KeyRing {
 
     /** What a client in this JVM connects with: it believes the nodes, and shows the clients' certificate. */
     public SSLContext clientContext() {
-        return client.context(List.of(authority));
+        return client == null ? Credentials.anonymousContext(trusted) : client.context(trusted);
     }
 
     /** Deletes the files, if nobody has; when it returns they are gone. */

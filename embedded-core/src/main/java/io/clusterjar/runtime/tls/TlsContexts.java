@@ -41,7 +41,7 @@ public final class TlsContexts {
         this.settings = settings;
         check(settings);
         try {
-            List<X509Certificate> trusted = trusted(settings);
+            List<X509Certificate> trusted = trusted(settings.caFile(), settings.caDirectory());
             accepting =
                     Credentials.read(settings.server()).vouchedForBy(trusted).context(trusted);
             KeyFiles client = settings.client();
@@ -99,13 +99,15 @@ public final class TlsContexts {
         }
     }
 
-    private static List<X509Certificate> trusted(TlsSettings settings) throws IOException, GeneralSecurityException {
+    /** Reads the CA certificates of a file and a directory; an empty name is skipped. */
+    static List<X509Certificate> trusted(String caFile, String caDirectory)
+            throws IOException, GeneralSecurityException {
         List<X509Certificate> all = new ArrayList<>();
-        if (!settings.caFile().isEmpty()) {
-            all.addAll(Credentials.reading(settings.caFile(), () -> Pem.certificates(Path.of(settings.caFile()))));
+        if (!caFile.isEmpty()) {
+            all.addAll(Credentials.reading(caFile, () -> Pem.certificates(Path.of(caFile))));
         }
-        if (!settings.caDirectory().isEmpty()) {
-            all.addAll(Credentials.reading(settings.caDirectory(), () -> inDirectory(settings.caDirectory())));
+        if (!caDirectory.isEmpty()) {
+            all.addAll(Credentials.reading(caDirectory, () -> inDirectory(caDirectory)));
         }
         return all;
     }
