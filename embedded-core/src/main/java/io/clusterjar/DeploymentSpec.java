@@ -217,7 +217,8 @@ public final class DeploymentSpec {
 
     /** Gives the user's certificates to the sentinels, unless they have their own. */
     private void shareCertificates(ServerConfig member) {
-        if (member.number(ConfigKey.PORT) == 0 && member.text(ConfigKey.TLS_CERT_FILE).isEmpty()) {
+        if (member.number(ConfigKey.PORT) == 0
+                && member.text(ConfigKey.TLS_CERT_FILE).isEmpty()) {
             Tls.CERTIFICATE_KEYS.forEach(key -> member.set(key, config().text(key)));
         }
     }

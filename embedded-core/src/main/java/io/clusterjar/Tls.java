@@ -75,8 +75,9 @@ public final class Tls {
 
     private KeyRing clientRing() {
         if (!hasClientCertificate()) {
-            throw new ClusterjarException("There is no certificate that the nodes accept from clients. Set "
-                    + "tls-client-cert-file to one that allows client authentication and is signed by tls-ca-cert-file");
+            throw new ClusterjarException(
+                    "There is no certificate that the nodes accept from clients. Set "
+                            + "tls-client-cert-file to a client certificate signed by tls-ca-cert-file");
         }
         return ring();
     }
@@ -150,6 +151,8 @@ public final class Tls {
 
     @Override
     public String toString() {
-        return userCertificates == null ? "certificates beside " + caCertificate() : userCertificates.server().toString();
+        return userCertificates == null
+                ? "certificates beside " + caCertificate()
+                : userCertificates.server().toString();
     }
 }

@@ -34,14 +34,15 @@ class UserCertificatesTest {
     }
 
     private static String ping(EmbeddedRedis redis) throws IOException {
-        try (RespClient client = new RespClient(
-                redis.tls().sslContext().getSocketFactory().createSocket("127.0.0.1", redis.port()))) {
+        try (RespClient client =
+                new RespClient(redis.tls().sslContext().getSocketFactory().createSocket("127.0.0.1", redis.port()))) {
             return client.call("PING");
         }
     }
 
     private static int entries(Path store, Tls tls) throws IOException, GeneralSecurityException {
-        return KeyStore.getInstance(store.toFile(), tls.storePassword().toCharArray()).size();
+        return KeyStore.getInstance(store.toFile(), tls.storePassword().toCharArray())
+                .size();
     }
 
     @Test
@@ -62,7 +63,8 @@ class UserCertificatesTest {
             assertThat(ping(redis)).isEqualTo("+PONG\r\n");
         }
         assertThat(keyStore).doesNotExist();
-        assertThat(List.of(own.authorityFile(), own.serverFile(), own.serverKeyFile())).allMatch(Files::exists);
+        assertThat(List.of(own.authorityFile(), own.serverFile(), own.serverKeyFile()))
+                .allMatch(Files::exists);
     }
 
     @Test
@@ -81,7 +83,9 @@ class UserCertificatesTest {
 
     @Test
     void shouldPresentNoCertificateWhenTheNodesWouldRejectIt() throws IOException, GeneralSecurityException {
-        try (EmbeddedRedis redis = builder().config("tls-ca-cert-file", other.authorityFile().toString()).start()) {
+        try (EmbeddedRedis redis = builder()
+                .config("tls-ca-cert-file", other.authorityFile().toString())
+                .start()) {
             Tls tls = redis.tls();
 
             assertThat(tls.hasClientCertificate()).isFalse();
@@ -92,10 +96,12 @@ class UserCertificatesTest {
     }
 
     @Test
-    void shouldBundleTheCasWhenTheyAreInADirectory(@TempDir Path directory) throws IOException, GeneralSecurityException {
+    void shouldBundleTheCasWhenTheyAreInADirectory(@TempDir Path directory)
+            throws IOException, GeneralSecurityException {
         Files.copy(own.authorityFile(), directory.resolve("own.pem"));
         Files.copy(other.authorityFile(), directory.resolve("other.pem"));
-        try (EmbeddedRedis redis = builder().config("tls-ca-cert-dir", directory.toString()).start()) {
+        try (EmbeddedRedis redis =
+                builder().config("tls-ca-cert-dir", directory.toString()).start()) {
             assertThat(redis.tls().caCertificate())
                     .content()
                     .contains(Files.readString(own.authorityFile()), Files.readString(other.authorityFile()));

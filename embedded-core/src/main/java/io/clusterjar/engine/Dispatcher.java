@@ -130,11 +130,6 @@ final class Dispatcher {
         return engine.clock().monotonicNs() - turnBeganNs;
     }
 
-    /** When the last call ended, or the batch of requests began. */
-    long lastCallNs() {
-        return lastCallNs;
-    }
-
     /** Whose command is running. */
     @Nullable
     Connection running() {

@@ -54,8 +54,8 @@ public final class MasterSuccessor {
 
     private boolean hasSentinel() {
         return deployment.sentinels().stream()
-                        .anyMatch(sentinel -> sentinel.isRunning()
-                                && sentinel.masterOf(masterName).isPresent());
+                .anyMatch(sentinel ->
+                        sentinel.isRunning() && sentinel.masterOf(masterName).isPresent());
     }
 
     private ClusterNode namedMaster() {

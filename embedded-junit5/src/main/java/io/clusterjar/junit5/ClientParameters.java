@@ -99,7 +99,8 @@ final class ClientParameters {
             return null;
         }
         ClientView view = request.view().orElse(null);
-        return new MasterSuccessor((EmbeddedSentinel) request.deployment(), master, view == null ? ServerNode::port : view::portOf);
+        return new MasterSuccessor(
+                (EmbeddedSentinel) request.deployment(), master, view == null ? ServerNode::port : view::portOf);
     }
 
     /** The name of the master that a client asks sentinels for; empty when it asks none. */

@@ -151,7 +151,8 @@ final class JedisClients implements ClientLibrary {
     private static final class OldCluster {
         @SuppressWarnings("deprecation")
         static Client create(ClientRequest request) {
-            return Client.of(new JedisCluster(new RotatingSet<>(all(request)), config(request), ATTEMPTS, ATTEMPTS_LAST, pool()));
+            return Client.of(new JedisCluster(
+                    new RotatingSet<>(all(request)), config(request), ATTEMPTS, ATTEMPTS_LAST, pool()));
         }
     }
 
@@ -173,9 +174,11 @@ final class JedisClients implements ClientLibrary {
         static SentineledConnectionProvider create(ClientRequest request) {
             MasterSuccessor successor = Objects.requireNonNull(request.successor());
             JedisClientConfig config = configBuilder(request, request.password())
-                    .hostAndPortMapper(address -> new HostAndPort(address.getHost(), successor.resolve(address.getPort())))
+                    .hostAndPortMapper(
+                            address -> new HostAndPort(address.getHost(), successor.resolve(address.getPort())))
                     .build();
-            return new JedisSentinelProvider(request.master(), config, pool(), all(request), sentinelConfig(request), successor);
+            return new JedisSentinelProvider(
+                    request.master(), config, pool(), all(request), sentinelConfig(request), successor);
         }
     }
 

@@ -59,8 +59,8 @@ final class LettuceClients implements ClientLibrary {
                 .reconnectDelay(Delay.exponential(Duration.ZERO, MAX_RECONNECT_DELAY, 2, TimeUnit.MILLISECONDS));
         MasterSuccessor successor = request.successor();
         if (successor != null) {
-            builder.socketAddressResolver(MappingSocketAddressResolver.create(
-                    (HostAndPort address) -> HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));
+            builder.socketAddressResolver(MappingSocketAddressResolver.create((HostAndPort address) ->
+                    HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));
         }
         ClientResources resources = builder.build();
         return request.cluster() ? cluster(request, resources) : standalone(request, resources);
@@ -98,8 +98,8 @@ final class LettuceClients implements ClientLibrary {
     }
 
     /**
-     * Keeps a failed master until another node owns its slots. Lettuce rejects commands for a slot without an owner, and
-     * resends the commands queued for a node only when that node leaves the topology.
+     * Keeps a failed master until another node owns its slots. Lettuce rejects commands for a slot without an owner,
+     * and resends the commands queued for a node only when that node leaves the topology.
      */
     private static boolean isInTopology(RedisClusterNode node) {
         return !node.is(NodeFlag.FAIL) || !node.getSlots().isEmpty();

@@ -12,9 +12,9 @@ import io.lettuce.core.sentinel.api.StatefulRedisSentinelConnection;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The client behind an injected master/replica connection. Lettuce refreshes that topology five seconds after a Sentinel
- * event. A refresh while the master is down would drop it, and every command would fail until five seconds after the
- * failover. This client skips such a refresh; the next Sentinel event schedules another.
+ * The client behind an injected master/replica connection. Lettuce refreshes that topology five seconds after a
+ * Sentinel event. A refresh while the master is down would drop it, and every command would fail until five seconds
+ * after the failover. This client skips such a refresh; the next Sentinel event schedules another.
  */
 final class LettuceSentinelClient extends RedisClient {
     private final RedisURI sentinels;
@@ -37,6 +37,8 @@ final class LettuceSentinelClient extends RedisClient {
     @Override
     public <K, V> CompletableFuture<StatefulRedisSentinelConnection<K, V>> connectSentinelAsync(
             RedisCodec<K, V> codec, RedisURI uri) {
-        return connected && !successor.isMasterUp() ? new CompletableFuture<>() : super.connectSentinelAsync(codec, uri);
+        return connected && !successor.isMasterUp()
+                ? new CompletableFuture<>()
+                : super.connectSentinelAsync(codec, uri);
     }
 }

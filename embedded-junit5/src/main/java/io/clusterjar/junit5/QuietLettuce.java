@@ -37,14 +37,19 @@ final class QuietLettuce extends RedisClusterClient {
     /** Prefers the views that know the latest election. Lettuce itself does not compare configuration epochs. */
     @Override
     protected Partitions determinePartitions(Partitions current, Map<RedisURI, Partitions> views) {
-        long newest = views.values().stream().mapToLong(QuietLettuce::slotEpochSum).max().orElse(0);
+        long newest = views.values().stream()
+                .mapToLong(QuietLettuce::slotEpochSum)
+                .max()
+                .orElse(0);
         Map<RedisURI, Partitions> newestViews = new LinkedHashMap<>(views);
         newestViews.values().removeIf(view -> slotEpochSum(view) < newest);
         return super.determinePartitions(current, newestViews);
     }
 
     private static long slotEpochSum(Partitions view) {
-        return view.stream().mapToLong(node -> node.getConfigEpoch() * node.getSlots().size()).sum();
+        return view.stream()
+                .mapToLong(node -> node.getConfigEpoch() * node.getSlots().size())
+                .sum();
     }
 
     /**

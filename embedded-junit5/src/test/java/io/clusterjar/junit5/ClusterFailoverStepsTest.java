@@ -78,24 +78,32 @@ class ClusterFailoverStepsTest {
         try (Journal journal = cluster.journal()) {
             journal.clear();
             RequestPattern refresh = RequestPattern.command("CLUSTER");
-            cluster.await().until("two topology requests", () -> journal.requests(refresh).size() >= 2);
+            cluster.await()
+                    .until(
+                            "two topology requests",
+                            () -> journal.requests(refresh).size() >= 2);
         }
     }
 
     private void failOver(Step step, Runnable refresh) {
         ClusterNode replica = cluster.replicasOf(master).get(0);
-        List<ClusterNode> others = cluster.nodes().stream().filter(node -> node != master).toList();
+        List<ClusterNode> others =
+                cluster.nodes().stream().filter(node -> node != master).toList();
         cluster.await().replicated();
         cluster.clock().freeze();
         master.crash();
-        BooleanSupplier reached = switch (step) {
-            case CRASHED -> () -> true;
-            case PFAIL -> () -> others.stream().anyMatch(node -> node.suspects(master));
-            case FAIL, ELECTED -> () -> others.stream().allMatch(node -> node.seesFailed(master));
-        };
+        BooleanSupplier reached =
+                switch (step) {
+                    case CRASHED -> () -> true;
+                    case PFAIL -> () -> others.stream().anyMatch(node -> node.suspects(master));
+                    case FAIL, ELECTED -> () -> others.stream().allMatch(node -> node.seesFailed(master));
+                };
         assertThat(cluster.clock().advanceUntil(reached, Duration.ofMinutes(1))).isTrue();
         if (step == Step.ELECTED) {
-            cluster.network().messages(BusMessageType.PING, BusMessageType.PONG).from(replica).hold();
+            cluster.network()
+                    .messages(BusMessageType.PING, BusMessageType.PONG)
+                    .from(replica)
+                    .hold();
             cluster.await().fastForward().node(replica).isMaster();
         }
         refresh.run();

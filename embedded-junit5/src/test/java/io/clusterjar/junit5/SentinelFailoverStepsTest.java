@@ -29,7 +29,9 @@ import redis.clients.jedis.RedisSentinelClient;
  * The failover test of the README for Sentinel, without retries. The clock stays frozen at the end, when only the
  * leader knows the new master.
  */
-@RedisSentinel(masters = {"orders", "carts"}, replicas = 1)
+@RedisSentinel(
+        masters = {"orders", "carts"},
+        replicas = 1)
 class SentinelFailoverStepsTest {
     private static final String NAME = "orders";
     private static final Pattern PROCESSED = Pattern.compile("total_commands_processed:(\\d+)");
@@ -71,8 +73,10 @@ class SentinelFailoverStepsTest {
     void shouldSkipTheRefreshOfLettuceWhenTheMasterIsDown(StatefulRedisConnection<String, String> lettuce) {
         ClientResources resources = lettuce.getResources();
         SentinelNode sentinel = redis.sentinel(0);
-        RedisURI uri = RedisURI.Builder.sentinel(sentinel.host(), sentinel.port(), NAME).build();
-        try (var client = new LettuceSentinelClient(resources, uri, new MasterSuccessor(redis, NAME, ServerNode::port))) {
+        RedisURI uri = RedisURI.Builder.sentinel(sentinel.host(), sentinel.port(), NAME)
+                .build();
+        try (var client =
+                new LettuceSentinelClient(resources, uri, new MasterSuccessor(redis, NAME, ServerNode::port))) {
             client.connectMasterReplica();
             redis.clock().freeze();
             master.crash();
@@ -137,7 +141,8 @@ class SentinelFailoverStepsTest {
     private long sentinelCommands() {
         return redis.sentinels().stream()
                 .map(sentinel -> PROCESSED.matcher(String.valueOf(sentinel.execute("INFO", "stats"))))
-                .mapToLong(matcher -> Long.parseLong(matcher.results().findFirst().orElseThrow().group(1)))
+                .mapToLong(matcher -> Long.parseLong(
+                        matcher.results().findFirst().orElseThrow().group(1)))
                 .sum();
     }
 
@@ -145,12 +150,13 @@ class SentinelFailoverStepsTest {
         redis.await().replicated();
         redis.clock().freeze();
         master.crash();
-        BooleanSupplier reached = switch (step) {
-            case CRASHED -> () -> true;
-            case SUBJECTIVELY_DOWN -> any(sentinel -> sentinel.suspects(master));
-            case OBJECTIVELY_DOWN -> any(sentinel -> sentinel.seesDown(NAME));
-            case PROMOTED -> () -> redis.masterOf(NAME) != master;
-        };
+        BooleanSupplier reached =
+                switch (step) {
+                    case CRASHED -> () -> true;
+                    case SUBJECTIVELY_DOWN -> any(sentinel -> sentinel.suspects(master));
+                    case OBJECTIVELY_DOWN -> any(sentinel -> sentinel.seesDown(NAME));
+                    case PROMOTED -> () -> redis.masterOf(NAME) != master;
+                };
         assertThat(redis.clock().advanceUntil(reached, Duration.ofMinutes(10))).isTrue();
         refresh.run();
         redis.await().fastForward().masterOf(NAME).isNot(master);

@@ -75,6 +75,7 @@ class UserCertificatesTest {
         jedis.set("k", "book");
         assertThat(lettuce.sync().get("k")).isEqualTo("book");
         assertThat(masterReplica.sync().get("k")).isEqualTo("book");
-        assertThat(redisson.<String>getBucket("k", StringCodec.INSTANCE).getAndSet("pen")).isEqualTo("book");
+        assertThat(redisson.<String>getBucket("k", StringCodec.INSTANCE).getAndSet("pen"))
+                .isEqualTo("book");
     }
 }

@@ -18,7 +18,8 @@ final class Certificates {
         }
         Tls tls = deployment.tls();
         PemSslStoreDetails shown = tls.hasClientCertificate()
-                ? PemSslStoreDetails.forCertificate(tls.clientCertificate().toUri().toString())
+                ? PemSslStoreDetails.forCertificate(
+                                tls.clientCertificate().toUri().toString())
                         .withPrivateKey(tls.clientKey().toUri().toString())
                 : null;
         PemSslStoreDetails trusted =

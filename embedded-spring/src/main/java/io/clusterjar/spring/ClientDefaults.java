@@ -16,8 +16,8 @@ public enum ClientDefaults {
      * }</pre>
      *
      * Lettuce then looks for new masters each second, in real time, and what it has sent to a node that is gone fails
-     * when the timeout is over. Customizers that run before the application's own make it send the commands queued for a
-     * crashed master to its successor.
+     * when the timeout is over. Customizers that run before the application's own make it send the commands queued for
+     * a crashed master to its successor.
      */
     GENTLE
 }

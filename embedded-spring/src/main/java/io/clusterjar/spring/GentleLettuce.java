@@ -45,15 +45,17 @@ final class GentleLettuce {
     /** Makes Lettuce resend the commands queued for a failed master once another node owns its slots. */
     private static void dropReplacedMasters(Object builder) {
         if (builder instanceof ClusterClientOptions.Builder cluster) {
-            cluster.nodeFilter(node -> !node.is(NodeFlag.FAIL) || !node.getSlots().isEmpty());
+            cluster.nodeFilter(
+                    node -> !node.is(NodeFlag.FAIL) || !node.getSlots().isEmpty());
         }
     }
 
     private static void followSuccessor(ClientResources.Builder builder, EmbeddedSentinel redis) {
-        MasterSuccessor successor = new MasterSuccessor(redis, redis.masterNames().get(0), ServerNode::port);
+        MasterSuccessor successor =
+                new MasterSuccessor(redis, redis.masterNames().get(0), ServerNode::port);
         builder.reconnectDelay(() -> Delay.exponential(Duration.ZERO, MAX_RECONNECT_DELAY, 2, TimeUnit.MILLISECONDS))
-                .socketAddressResolver(MappingSocketAddressResolver.create(
-                        (HostAndPort address) -> HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));
+                .socketAddressResolver(MappingSocketAddressResolver.create((HostAndPort address) ->
+                        HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));
     }
 
     private static void register(ConfigurableListableBeanFactory beans, String customizer, Consumer<Object> customize) {

@@ -111,8 +111,11 @@ final class RedisProperties {
                     BUNDLE + "truststore.certificate",
                     tls.caCertificate().toUri().toString());
             if (tls.hasClientCertificate()) {
-                properties.put(BUNDLE + "keystore.certificate", tls.clientCertificate().toUri().toString());
-                properties.put(BUNDLE + "keystore.private-key", tls.clientKey().toUri().toString());
+                properties.put(
+                        BUNDLE + "keystore.certificate",
+                        tls.clientCertificate().toUri().toString());
+                properties.put(
+                        BUNDLE + "keystore.private-key", tls.clientKey().toUri().toString());
             }
         }
         if (environment.containsProperty(PREFIX + "url")) {

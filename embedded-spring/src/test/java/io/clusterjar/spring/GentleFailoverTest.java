@@ -33,7 +33,11 @@ class GentleFailoverTest {
 
     @Nested
     @SpringBootTest(classes = SampleApplication.class, properties = "spring.application.name=gentle-failover")
-    @EmbeddedRedisCluster(masters = 3, replicas = 1, clientDefaults = ClientDefaults.GENTLE, betweenTests = BetweenTests.RESET)
+    @EmbeddedRedisCluster(
+            masters = 3,
+            replicas = 1,
+            clientDefaults = ClientDefaults.GENTLE,
+            betweenTests = BetweenTests.RESET)
     class InACluster {
         @ParameterizedTest
         @EnumSource
@@ -44,18 +48,21 @@ class GentleFailoverTest {
                 @Autowired LettuceConnectionFactory factory) {
             ClusterNode master = cluster.masterOf(KEY);
             ClusterNode replica = cluster.replicasOf(master).get(0);
-            List<ClusterNode> others = cluster.nodes().stream().filter(node -> node != master).toList();
+            List<ClusterNode> others =
+                    cluster.nodes().stream().filter(node -> node != master).toList();
             redis.opsForValue().set(KEY, "book");
             cluster.await().replicated();
             cluster.clock().freeze();
             master.crash();
-            BooleanSupplier reached = switch (step) {
-                case CRASHED -> () -> true;
-                case PFAIL -> () -> others.stream().anyMatch(node -> node.suspects(master));
-                case FAIL -> () -> others.stream().allMatch(node -> node.seesFailed(master));
-                case ELECTED -> replica::isMaster;
-            };
-            assertThat(cluster.clock().advanceUntil(reached, Duration.ofMinutes(1))).isTrue();
+            BooleanSupplier reached =
+                    switch (step) {
+                        case CRASHED -> () -> true;
+                        case PFAIL -> () -> others.stream().anyMatch(node -> node.suspects(master));
+                        case FAIL -> () -> others.stream().allMatch(node -> node.seesFailed(master));
+                        case ELECTED -> replica::isMaster;
+                    };
+            assertThat(cluster.clock().advanceUntil(reached, Duration.ofMinutes(1)))
+                    .isTrue();
             ((RedisClusterClient) factory.getRequiredNativeClient()).refreshPartitions();
             cluster.await().fastForward().masterOf(KEY).isNot(master);
 

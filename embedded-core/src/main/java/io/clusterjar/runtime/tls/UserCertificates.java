@@ -21,8 +21,8 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
     private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
     /**
-     * Reads the files. Clients trust the nodes' CAs, and present the certificate that the nodes use as clients, provided
-     * that the nodes would accept it.
+     * Reads the files. Clients trust the nodes' CAs, and present the certificate that the nodes use as clients, if
+     * the nodes would accept it.
      *
      * @throws IllegalStateException if a file cannot be read
      */
