@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
  * <p>By itself it runs with real time. Clients outside keep their own clocks: a Jedis socket time-out passes in real
  * time. May be used by any thread.
  *
- * <p>During the first two seconds of a script, cluster time passes no faster than real time. Advancing or speeding up the
- * clock therefore does not make an ordinary script busy.
+ * <p>During the first two seconds of a script, cluster time passes no faster than real time. Advancing or speeding up
+ * the clock therefore does not make an ordinary script busy.
  *
  * @since 0.1.0
  */

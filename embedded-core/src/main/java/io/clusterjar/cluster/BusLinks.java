@@ -55,8 +55,8 @@ public final class BusLinks {
     }
 
     /**
-     * Returns true if bus events have to wait. As in Redis, a node is silent on the bus from the start of a script until
-     * the script ends or becomes busy, so other nodes fail it over if that takes longer than the node timeout.
+     * Returns true if bus events have to wait. As in Redis, a node is silent on the bus until its script ends or
+     * becomes busy, so other nodes fail it over if that takes longer than the node timeout.
      */
     boolean isDeferring() {
         return !deferred.isEmpty() || agent.host().isBlocked();

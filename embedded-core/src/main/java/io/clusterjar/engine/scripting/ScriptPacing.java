@@ -78,7 +78,7 @@ final class ScriptPacing {
         return workNs >= STUCK_NS;
     }
 
-    /** Returns true if the script is stuck and has run for {@code thresholdMs} of real time, whatever the clock does. */
+    /** Returns true if the script is stuck and has run for {@code thresholdMs} of real time. */
     boolean hasReallyRunFor(long thresholdMs) {
         return processor.isRealTime() && isStuck() && workNs / NANOS_PER_MILLI >= thresholdMs;
     }

@@ -150,7 +150,7 @@ class BusyScriptClockTest {
     void shouldSlowTheClockToRealTimeWhenAnOrdinaryScriptRunsAtHighSpeed() {
         String script = "local start = redis.call('TIME') for i = 1, 5e6 do end local now = redis.call('TIME') "
                 + "return now[1] - start[1]";
-        try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
+        try (EmbeddedRedis redis = EmbeddedRedis.builder().eventLoops(2).start()) {
             redis.clock().speed(10_000);
 
             assertThat(redis.client().execute("EVAL", script, "0"))
@@ -176,6 +176,18 @@ class BusyScriptClockTest {
             redis.await()
                     .until("the clock is fast again", () -> redis.clock().now().isAfter(later));
             assertThat(redis.clock().now()).isAfter(later);
+        }
+    }
+
+    @Test
+    void shouldServeAgainWhenAClusterIsResetDuringAScript() throws IOException {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+                RespClient client = start(cluster, cluster.masterOf("k"), "EVAL", "redis.call('SET', 'k', 1) " + ENDLESS, "1", "k")) {
+            cluster.clock().advance(Duration.ofMillis(200)); // defers the cluster cron
+            cluster.reset();
+            cluster.await().converged();
+
+            assertThat(cluster.client().get("k")).isNull();
         }
     }
 
