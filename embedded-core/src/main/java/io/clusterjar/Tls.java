@@ -4,10 +4,10 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.TlsSettings.KeyFiles;
 import io.clusterjar.runtime.tls.KeyRing;
+import io.clusterjar.runtime.tls.LazyKeyRing;
 import io.clusterjar.runtime.tls.UserCertificates;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -39,12 +39,11 @@ public final class Tls {
             ConfigKey.TLS_CA_CERT_DIR);
 
     private final @Nullable UserCertificates userCertificates;
-    private @Nullable KeyRing ring;
-    private boolean deleted;
+    private final LazyKeyRing ring;
     private volatile @Nullable SSLContext context;
 
     Tls(KeyRing ring) {
-        this.ring = ring;
+        this.ring = new LazyKeyRing(ring);
         userCertificates = null;
     }
 
@@ -61,25 +60,15 @@ public final class Tls {
                         config.text(ConfigKey.TLS_CLIENT_KEY_FILE_PASS)),
                 config.text(ConfigKey.TLS_CA_CERT_FILE),
                 config.text(ConfigKey.TLS_CA_CERT_DIR));
-    }
-
-    private synchronized KeyRing ring() {
-        if (ring == null) {
-            if (deleted) {
-                throw new ClusterjarException("The certificates are not available because the deployment is closed");
-            }
-            ring = Objects.requireNonNull(userCertificates).read();
-        }
-        return ring;
+        ring = new LazyKeyRing(userCertificates);
     }
 
     private KeyRing clientRing() {
         if (!hasClientCertificate()) {
-            throw new ClusterjarException(
-                    "There is no certificate that the nodes accept from clients. Set "
-                            + "tls-client-cert-file to a client certificate signed by tls-ca-cert-file");
+            throw new ClusterjarException("There is no certificate that the nodes accept from clients. Set "
+                    + "tls-client-cert-file to a client certificate signed by tls-ca-cert-file");
         }
-        return ring();
+        return ring.get();
     }
 
     /**
@@ -99,14 +88,14 @@ public final class Tls {
      * @since 0.1.0
      */
     public boolean hasClientCertificate() {
-        return ring().hasClient();
+        return ring.get().hasClient();
     }
 
     /** Trusts the nodes, and shows them a certificate that they trust. The same one each time, so sessions go on. */
     public SSLContext sslContext() {
         SSLContext made = context;
         if (made == null) {
-            made = ring().clientContext();
+            made = ring.get().clientContext();
             context = made;
         }
         return made;
@@ -114,7 +103,7 @@ public final class Tls {
 
     /** The certificate that vouches for all others, as PEM: {@code --cacert} of {@code redis-cli}. */
     public Path caCertificate() {
-        return ring().authorityFile();
+        return ring.get().authorityFile();
     }
 
     /** A certificate for clients, as PEM: {@code --cert} of {@code redis-cli}. */
@@ -129,12 +118,12 @@ public final class Tls {
 
     /** {@link #caCertificate()} in a key store of the type PKCS12. */
     public Path trustStore() {
-        return ring().trustStore();
+        return ring.get().trustStore();
     }
 
     /** {@link #clientCertificate()} and its key in a key store of the type PKCS12. */
     public Path keyStore() {
-        return ring().keyStore();
+        return ring.get().keyStore();
     }
 
     /** The password of both stores. */
@@ -142,11 +131,8 @@ public final class Tls {
         return KeyRing.STORE_PASSWORD;
     }
 
-    synchronized void delete() {
-        deleted = true;
-        if (ring != null) {
-            ring.delete();
-        }
+    void delete() {
+        ring.delete();
     }
 
     @Override

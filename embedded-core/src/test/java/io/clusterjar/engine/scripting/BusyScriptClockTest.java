@@ -181,8 +181,12 @@ class BusyScriptClockTest {
 
     @Test
     void shouldServeAgainWhenAClusterIsResetDuringAScript() throws IOException {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
-                RespClient client = start(cluster, cluster.masterOf("k"), "EVAL", "redis.call('SET', 'k', 1) " + ENDLESS, "1", "k")) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
+                        .masters(3)
+                        .replicasPerMaster(1)
+                        .start();
+                RespClient client = start(
+                        cluster, cluster.masterOf("k"), "EVAL", "redis.call('SET', 'k', 1) " + ENDLESS, "1", "k")) {
             cluster.clock().advance(Duration.ofMillis(200)); // defers the cluster cron
             cluster.reset();
             cluster.await().converged();
