@@ -106,9 +106,9 @@ public final class ClusterNode extends ServerNode {
         return deployment().look(() -> isRunning() && member().owns(slot));
     }
 
-    /** Returns whether it reports {@code cluster_state:ok}: true without cluster mode, and false while it is down. */
+    /** Returns whether it reports {@code cluster_state:ok}: true without cluster mode, false while down or loading. */
     public boolean isClusterOk() {
-        return state() != NodeState.DOWN && facts().clusterOk();
+        return deployment().look(() -> state() != NodeState.DOWN && !member().isLoading() && facts().clusterOk());
     }
 
     /** Whether it holds {@code other} for failed (FAIL, not only suspected). */

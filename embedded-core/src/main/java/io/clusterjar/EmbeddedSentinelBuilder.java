@@ -59,6 +59,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     private int quorum;
     private int sentinelPort;
     private boolean runsScripts;
+    private boolean hasTlsAuthClients;
     private final Map<String, String> options = new LinkedHashMap<>();
     private final ServerConfig sentinelConfig = new ServerConfig();
 
@@ -187,6 +188,7 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
             options.put(option, unquoted);
         } else {
             ConfigValues.apply(sentinelConfig, name, value);
+            hasTlsAuthClients |= option.equals(ConfigKey.TLS_AUTH_CLIENTS.configName());
         }
         return this;
     }
@@ -254,10 +256,19 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         SentinelPlan plan = new SentinelPlan(
                 new SentinelShape(
                         masters, replicas, needed, lines(launch.places().get(0).config())),
-                complete(sentinelConfig),
+                completeSentinelConfig(),
                 ports,
                 runsScripts);
         return new DeploymentSpec(shape, launch, plan, engine());
+    }
+
+    /** An explicit {@code tls-auth-clients} takes precedence over the default of {@link #tls()}. */
+    private ServerConfig completeSentinelConfig() {
+        ServerConfig complete = complete(sentinelConfig);
+        if (hasTlsAuthClients) {
+            complete.set(ConfigKey.TLS_AUTH_CLIENTS, sentinelConfig.text(ConfigKey.TLS_AUTH_CLIENTS));
+        }
+        return complete;
     }
 
     /** Nodes have this mistake, and sentinels as well. */

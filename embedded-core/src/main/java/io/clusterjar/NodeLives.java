@@ -134,6 +134,9 @@ final class NodeLives {
         while (open && !over[0]) {
             open = launcher.ifOpen(() -> starting(node, () -> over[0] = launcher.hasStarted(node.member())));
         }
+        if (open && launcher.query(node.member()::isLoading)) {
+            Behind.run(() -> launcher.delayedStarts().await(node.member()));
+        }
         return over[0];
     }
 

@@ -244,9 +244,12 @@ public abstract sealed class RedisDeployment implements AutoCloseable
      * The running node that holds itself for the master of the slot that {@code key} is in, the one with the greatest
      * epoch when several do; nothing when none does. In a standalone deployment its running master, whatever the key;
      * where there are sentinels, {@code key} is the name of a master that they watch.
+     *
+     * @throws ClusterjarException if the deployment has several standalone masters
      */
     public Optional<ClusterNode> findMasterOf(String key) {
         Objects.requireNonNull(key, "key");
+        requireKeyIdentifiesMaster(key);
         ClusterNode found = query(() -> masterOrNull(key));
         return Optional.ofNullable(found);
     }
@@ -313,6 +316,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     /** Whether every running replica of a running master has all that its master has. */
     boolean replicated() {
         for (ClusterNode node : nodes) {
+            if (node.isRunning() && node.member().isLoading()) {
+                return false;
+            }
             if (!node.isRunning() || node.isMaster()) {
                 continue;
             }

@@ -21,7 +21,10 @@ class CommandsPageTest {
     private static final Map<String, String> DIFFERENCES = new TreeMap<>(Map.ofEntries(
             Map.entry("bgsave", "writes its picture of the data a little at a time, for a JVM cannot fork"),
             Map.entry("config|set", "some parameters cannot be had, see [parameters.md](parameters.md)"),
-            Map.entry("debug", "what looks into the allocator or the process is not there; `JMAP` is not, either"),
+            Map.entry(
+                    "debug",
+                    "subcommands that inspect the allocator or the process, and `JMAP`, are missing; [a few are limited]"
+                            + "(settings.md#debug-subcommands)"),
             Map.entry(
                     "eval",
                     "scripts and functions have no `getfenv`, `setfenv` and `newproxy`, and cannot change the metatable of"

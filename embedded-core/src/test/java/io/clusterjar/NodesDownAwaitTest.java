@@ -107,6 +107,7 @@ class NodesDownAwaitTest {
                     .isInstanceOf(ClusterjarException.class)
                     .hasMessageContaining("is ambiguous: the deployment has 3 independent masters");
             assertThatThrownBy(() -> redis.await().masterOfSlot(1)).hasMessageContaining("ambiguous");
+            assertThatThrownBy(() -> redis.findMasterOf("key")).hasMessageContaining("ambiguous");
         }
     }
 

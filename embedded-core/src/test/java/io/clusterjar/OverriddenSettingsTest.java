@@ -56,6 +56,19 @@ class OverriddenSettingsTest {
     }
 
     @Test
+    void shouldKeepTlsAuthClientsWhenItIsASentinelOption() {
+        try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
+                .tls()
+                .sentinelConfig("tls-auth-clients", "yes")
+                .startStepped(1)) {
+            assertThat(redis.sentinel(0).member().firstParameter("tls-auth-clients"))
+                    .isEqualTo("yes");
+            assertThat(redis.node(0).member().firstParameter("tls-auth-clients"))
+                    .isEqualTo("optional");
+        }
+    }
+
+    @Test
     void shouldFindMissingSourceAddressWhenOnlyOneLoopbackAddressIsLocal() {
         assertThat(SourceAddresses.isLocal("127.0.0.1")).isTrue();
         assertThat(SourceAddresses.firstMissing(2, "127.0.0.1"::equals)).contains("127.1.0.2");

@@ -78,6 +78,19 @@ class UserFilesTest {
     }
 
     @Test
+    void shouldEnforceAclFileWhenItIsASentinelOption() throws IOException {
+        try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
+                .sentinels(1)
+                .sentinelConfig("aclfile", name)
+                .start()) {
+            assertThat(ping(redis.sentinel(0))).startsWith("-NOAUTH");
+            redis.reset();
+            assertThat(ping(redis.sentinel(0))).startsWith("-NOAUTH");
+            assertThat(redis.sentinel(0).execute("ACL", "SAVE")).isEqualTo("OK");
+        }
+    }
+
+    @Test
     void shouldReloadButNeverOverwriteAclFileWhenItIsShared() throws IOException {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().config("aclfile", name).startStepped(1)) {

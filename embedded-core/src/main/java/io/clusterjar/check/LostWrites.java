@@ -2,7 +2,9 @@ package io.clusterjar.check;
 
 import io.clusterjar.Backstage;
 import io.clusterjar.ClusterNode;
+import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.EmbeddedSentinel;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.RedisErrorException;
 import io.clusterjar.launch.Member;
 import io.clusterjar.node.NodeFacts;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -156,9 +159,11 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
 
     private void read(History history, String key, Kind kind) {
         History.Pending pending = history.invoke("at the end", kind, key, null);
-        ClusterNode owner = scene.deployment()
-                .findMasterOf(key)
-                .orElseThrow(() -> new InvariantViolation(NAME, "nobody serves " + key));
+        RedisDeployment deployment = scene.deployment();
+        Optional<ClusterNode> master = deployment instanceof EmbeddedRedis // clients use the first running master
+                ? deployment.masters().stream().findFirst()
+                : deployment.findMasterOf(key);
+        ClusterNode owner = master.orElseThrow(() -> new InvariantViolation(NAME, "nobody serves " + key));
         try {
             Object reply =
                     switch (kind) {

@@ -59,8 +59,6 @@ final class WithoutEffect {
                 ConfigKey.DYNAMIC_HZ,
                 ConfigKey.ACTIVE_EXPIRE_EFFORT,
                 ConfigKey.LIST_COMPRESS_DEPTH,
-                ConfigKey.LOADING_PROCESS_EVENTS_INTERVAL_BYTES,
-                ConfigKey.KEY_LOAD_DELAY,
                 ConfigKey.SERVER_CPULIST,
                 ConfigKey.BIO_CPULIST,
                 ConfigKey.AOF_REWRITE_CPULIST,
@@ -75,7 +73,6 @@ final class WithoutEffect {
                 ConfigKey.OOM_SCORE_ADJ,
                 ConfigKey.OOM_SCORE_ADJ_VALUES,
                 ConfigKey.SHUTDOWN_ON_SIGINT,
-                ConfigKey.SHUTDOWN_ON_SIGTERM,
                 ConfigKey.USE_EXIT_ON_PANIC,
                 ConfigKey.WATCHDOG_PERIOD);
         ignore("it applies to unixsocket, which embedded nodes refuse", ConfigKey.UNIXSOCKETPERM);
@@ -87,6 +84,7 @@ final class WithoutEffect {
                 ConfigKey.CRASH_LOG_ENABLED,
                 ConfigKey.CRASH_MEMCHECK_ENABLED,
                 ConfigKey.IGNORE_WARNINGS);
+        ignore("a node that is loading always replies to clients", ConfigKey.LOADING_PROCESS_EVENTS_INTERVAL_BYTES);
         ignore("every payload is checked, always", ConfigKey.SANITIZE_DUMP_PAYLOAD);
         ignore(
                 "a replica keeps no file of a synchronisation: where data are saved, it saves them itself",

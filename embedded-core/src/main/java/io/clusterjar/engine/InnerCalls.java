@@ -20,6 +20,7 @@ public final class InnerCalls implements Continuation {
     private long suspendedAtMs;
     private long suspendedAtUs;
     private boolean forked;
+    private boolean allowsNoScriptCommands;
     private boolean blocksEvents;
     private List<Runnable> afterwards = new ArrayList<>(0);
     private List<Runnable> visits = new ArrayList<>(0);
@@ -31,6 +32,16 @@ public final class InnerCalls implements Continuation {
     /** Whether any check has something to say about {@code command} as things stand; mostly none has. */
     public boolean isJudged(Caller caller, Command command) {
         return engine.gate().concerns(command.flags | Request.ANY) || caller.isRestricted();
+    }
+
+    /** Returns whether {@code DEBUG SET-DISABLE-DENY-SCRIPTS} has lifted the {@code noscript} restriction. */
+    public boolean allowsNoScriptCommands() {
+        return allowsNoScriptCommands;
+    }
+
+    /** Lifts or restores the {@code noscript} restriction. */
+    public void allowNoScriptCommands(boolean allowed) {
+        allowsNoScriptCommands = allowed;
     }
 
     /** What the check at {@code stage} has against a call, or null. */

@@ -22,6 +22,11 @@ public interface Load extends AutoCloseable {
     /** How many of them are loaded. */
     long loadedBytes();
 
+    /** Returns the number of keys and AOF commands that were read, for {@code key-load-delay}. */
+    default long entries() {
+        return 0;
+    }
+
     /** Gives it up. Closing twice is fine. */
     @Override
     void close();

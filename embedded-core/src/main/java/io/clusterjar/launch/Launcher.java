@@ -30,6 +30,7 @@ public final class Launcher implements AutoCloseable {
 
     private final Lives lives;
     private final Proxies proxies;
+    private final DelayedStarts delayedStarts;
     private volatile boolean whole = true;
     private volatile boolean replayable;
 
@@ -40,6 +41,7 @@ public final class Launcher implements AutoCloseable {
         recorder = new Recorder(spec.name(), world.seed(), world.time()::nowNs, world.time()::epochNs);
         requests = new RequestWatch(this, spec.journal());
         lives = new Lives(this, world, recorder, formation);
+        delayedStarts = new DelayedStarts(world, this::hasStarted);
         proxies = new Proxies(world, lives);
         world.network().observe(new PacketWatch(recorder));
         world.atEnd(this::leave);
@@ -77,6 +79,7 @@ public final class Launcher implements AutoCloseable {
                 started[0] = launcher.startThoseWhoHaveLoaded();
             });
             while (!started[0]) {
+                launcher.delayedStarts.sleepWhileDelayed(launcher.members());
                 launcher.world.atSafepoint(() -> started[0] = launcher.startThoseWhoHaveLoaded());
             }
             return launcher;
@@ -91,16 +94,10 @@ public final class Launcher implements AutoCloseable {
      * failed who has much to load. Whether that is so.
      */
     private boolean startThoseWhoHaveLoaded() {
-        for (Member member : members()) {
-            if (!member.isDown() && !member.resident().load()) {
-                return false;
-            }
+        if (!DelayedStarts.load(members())) {
+            return false;
         }
-        for (Member member : members()) {
-            if (!member.isDown()) { // a client may have ended it meanwhile
-                member.start();
-            }
-        }
+        members().stream().filter(Member::isLoading).forEach(Member::start); // a client may have ended one meanwhile
         members().forEach(Member::tellAll);
         if (files != null) {
             files.begin();
@@ -164,6 +161,11 @@ public final class Launcher implements AutoCloseable {
     /** Who stands before them. */
     public Proxies proxies() {
         return proxies;
+    }
+
+    /** Returns the starts that {@code key-load-delay} postpones. */
+    public DelayedStarts delayedStarts() {
+        return delayedStarts;
     }
 
     /** The lives of its nodes. */
@@ -231,7 +233,7 @@ public final class Launcher implements AutoCloseable {
     /**
      * Lets a node that was started again load on what it had, for some milliseconds, and take part when that is all.
      *
-     * @return whether it does; also when it has ended meanwhile
+     * @return true if it has started or ended, or if a timer will start it: see {@link DelayedStarts#await}
      */
     public boolean hasStarted(Member member) {
         boolean[] over = new boolean[1];
@@ -244,7 +246,7 @@ public final class Launcher implements AutoCloseable {
     private boolean startWhenLoaded(Member member) {
         try {
             if (!member.resident().load()) {
-                return false;
+                return delayedStarts.schedule(member);
             }
             member.start();
         } catch (RuntimeException | Error e) {

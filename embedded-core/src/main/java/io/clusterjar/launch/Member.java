@@ -303,6 +303,11 @@ public final class Member {
         started = true;
     }
 
+    /** Returns whether the server is up but still loads the data that it starts with. */
+    public boolean isLoading() {
+        return !isDown() && !started;
+    }
+
     /** Whether who lives here takes part already. */
     boolean hasStarted() {
         return started;

@@ -2,6 +2,7 @@ package io.clusterjar.node;
 
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.Load;
+import io.clusterjar.engine.LoadDelay;
 import io.clusterjar.engine.aof.AppendOnlyFile;
 import io.clusterjar.engine.cellar.Checkpoints;
 import io.clusterjar.engine.saving.Loading;
@@ -57,6 +58,8 @@ final class FirstLoad {
     private @Nullable Load current;
     private Checkpoints.@Nullable Restored restored;
     private @Nullable SavedFile saved;
+    private @Nullable LoadDelay delay;
+    private long delayMs;
 
     /**
      * Has loaded nothing yet.
@@ -83,10 +86,19 @@ final class FirstLoad {
 
     /** Loads on for some milliseconds; whether all is there. */
     boolean load() {
-        return load(PIECE_NS);
+        if (!load(PIECE_NS)) {
+            return false;
+        }
+        delayMs = delay == null ? 0 : delay.nextWaitMs();
+        return delayMs == 0;
     }
 
-    /** Loads all that is left. */
+    /** As {@link Resident#loadDelayMs}. */
+    long delayMs() {
+        return delayMs;
+    }
+
+    /** Loads all that is left, without any delay. */
     void finish() {
         load(Long.MAX_VALUE / 2);
     }
@@ -146,7 +158,11 @@ final class FirstLoad {
             return true;
         }
         try {
-            return step.load(STEP_BYTES);
+            boolean complete = step.load(STEP_BYTES);
+            if (complete) {
+                delay = loading.beginDelay(step.entries());
+            }
+            return complete;
         } catch (CorruptImage | CorruptBlobs e) {
             if (checkpoints == null || restored == null) {
                 throw e;

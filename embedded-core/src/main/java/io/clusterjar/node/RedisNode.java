@@ -186,6 +186,11 @@ public final class RedisNode implements RedisResident {
         return firstLoad().load();
     }
 
+    @Override
+    public long loadDelayMs() {
+        return firstLoad == null ? 0 : firstLoad.delayMs();
+    }
+
     private FirstLoad firstLoad() {
         FirstLoad begun = firstLoad;
         if (begun == null) {
@@ -231,7 +236,7 @@ public final class RedisNode implements RedisResident {
             engine.endTurn();
         }
         if (!engine.innerCalls().isSuspended()) { // else what was saved before is whole, and this is not
-            saving.saveIfWanted();
+            shutdown.saveAsOnSigterm();
             if (checkpoints == null) { // which have all data at the end, too
                 log.writeFirstBase();
             }

@@ -24,6 +24,11 @@ public interface Resident {
         return true;
     }
 
+    /** Returns how long to wait before calling {@link #load} again. It is 0 unless {@code key-load-delay} applies. */
+    default long loadDelayMs() {
+        return 0;
+    }
+
     /** Loads what {@link #load} has left, and takes part. */
     void start();
 

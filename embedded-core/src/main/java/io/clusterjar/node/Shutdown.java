@@ -183,6 +183,18 @@ final class Shutdown implements CommandGroup {
         return begin(wanted, words.contains("now"), words.contains("force")) != Step.FAILED;
     }
 
+    /** Saves the data if {@code shutdown-on-sigterm} or the save points ask for it, for a node that a test stops. */
+    void saveAsOnSigterm() {
+        List<String> flags =
+                List.of(engine.config().text(ConfigKey.SHUTDOWN_ON_SIGTERM).split(" "));
+        saving.cancel();
+        if (flags.contains("save") && !engine.isLoading()) {
+            saving.save();
+        } else if (!flags.contains("nosave")) {
+            saving.saveIfWanted();
+        }
+    }
+
     private void check() {
         if (!replication.isAcknowledged() && engine.clock().monotonicNs() / 1_000_000 < endMs) {
             check = engine.timers().after(CHECK_EVERY_MS, this::check);

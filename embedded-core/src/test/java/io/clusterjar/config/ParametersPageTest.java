@@ -31,7 +31,7 @@ class ParametersPageTest {
                 # Parameters
 
                 Every parameter of Redis 7.2, in `CONFIG`, a builder's `config(..)` and an annotation's `config`. All are known, with Redis' ranges, defaults and errors. A test writes this page and
-                keeps it true.
+                keeps it true. [Settings](settings.md) covers files and the differences between engines.
 
                 ## Those that act as in Redis
 

@@ -35,8 +35,7 @@ class WithoutEffectTest {
             ConfigKey.UNIXSOCKETPERM,
             ConfigKey.LOGLEVEL,
             ConfigKey.REPLICAOF,
-            ConfigKey.SHUTDOWN_ON_SIGINT,
-            ConfigKey.SHUTDOWN_ON_SIGTERM);
+            ConfigKey.SHUTDOWN_ON_SIGINT);
 
     @Test
     void shouldKnowOfEveryParameterWhetherItActs() throws IOException {

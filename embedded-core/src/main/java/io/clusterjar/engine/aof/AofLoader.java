@@ -39,6 +39,8 @@ final class AofLoader implements Load {
     /** Bytes of the files that are loaded. */
     private long endedBytes;
 
+    private long entries;
+
     private @Nullable AofPart part;
     private LoadingLog partLog;
     /** The database that the next request applies to. */
@@ -102,6 +104,11 @@ final class AofLoader implements Load {
     }
 
     @Override
+    public long entries() {
+        return entries;
+    }
+
+    @Override
     public long loadedBytes() {
         return endedBytes + (part == null ? 0 : part.loadedBytes());
     }
@@ -149,6 +156,7 @@ final class AofLoader implements Load {
                     e);
         }
         origin = loaded.origin();
+        entries += loaded.entries();
         long lengthBytes = loaded.lengthBytes();
         close();
         if (loaded.validBytes() < lengthBytes) {

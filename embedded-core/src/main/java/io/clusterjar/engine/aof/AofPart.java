@@ -26,6 +26,7 @@ final class AofPart implements AutoCloseable {
     private @Nullable AofReader reader;
     private @Nullable List<Args> transaction;
     private long validBytes;
+    private long commands;
 
     /**
      * Has loaded nothing yet.
@@ -53,6 +54,11 @@ final class AofPart implements AutoCloseable {
     /** How many bytes of the file are loaded. */
     long loadedBytes() {
         return reader != null ? reader.offset() : rdb != null ? rdb.offset() : from;
+    }
+
+    /** Returns the number of keys and commands that were read. */
+    long entries() {
+        return commands + (rdbLoader == null ? 0 : rdbLoader.loaded());
     }
 
     /** How many bytes it has. */
@@ -98,6 +104,7 @@ final class AofPart implements AutoCloseable {
                 return true;
             }
             take(requests, words, replay);
+            commands++;
         }
         return false;
     }

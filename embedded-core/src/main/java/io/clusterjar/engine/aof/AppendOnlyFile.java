@@ -218,6 +218,11 @@ public final class AppendOnlyFile implements Feed {
         }
 
         @Override
+        public long entries() {
+            return loader.entries();
+        }
+
+        @Override
         public void close() {
             loader.close();
         }

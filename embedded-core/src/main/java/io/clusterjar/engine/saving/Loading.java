@@ -3,6 +3,7 @@ package io.clusterjar.engine.saving;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.Load;
+import io.clusterjar.engine.LoadDelay;
 import io.clusterjar.engine.server.InfoText;
 import io.clusterjar.persistence.CorruptRdb;
 import io.clusterjar.persistence.RdbLoader;
@@ -59,6 +60,9 @@ public final class Loading {
     private Keyspace keyspace;
     private Libraries libraries;
     private Timers.@Nullable Timer next;
+    /** Set once all data is read, until {@code key-load-delay} has passed. */
+    private @Nullable LoadDelay delay;
+
     private long beganMs;
     /** Whether the data of before are gone, and no others are there. */
     private boolean leftNothing;
@@ -74,9 +78,17 @@ public final class Loading {
     /** The node loads {@code what} before it takes part in anything, or has done so: null. Clients hear {@code LOADING}. */
     public void first(@Nullable Load what) {
         first = what;
+        delay = null;
         leftNothing = false;
         beganMs = engine.clock().nowMs();
         engine.conditionsChanged();
+    }
+
+    /** Starts the delay of the current load, whose data is read completely. */
+    public LoadDelay beginDelay(long entries) {
+        LoadDelay begun = new LoadDelay(engine, entries);
+        delay = begun;
+        return begun;
     }
 
     /** Whether clients hear {@code LOADING}. */
@@ -157,6 +169,11 @@ public final class Loading {
                 next = engine.timers().after(0, () -> load(PIECE_BYTES));
                 return;
             }
+            long waitMs = bytes == Long.MAX_VALUE ? 0 : delayMs();
+            if (waitMs > 0) {
+                next = engine.timers().after(waitMs, () -> load(PIECE_BYTES));
+                return;
+            }
             failure = null;
         } catch (CorruptRdb | UncheckedIOException e) {
             failure = String.valueOf(e.getMessage());
@@ -167,6 +184,14 @@ public final class Loading {
         RdbLoader ended = loader;
         String why = failure;
         engine.innerCalls().whenWhole(() -> end(ended, why)); // clients may be served, and so run scripts
+    }
+
+    private long delayMs() {
+        LoadDelay begun = delay;
+        if (begun == null) {
+            begun = beginDelay(loader == null ? 0 : loader.loaded());
+        }
+        return begun.nextWaitMs();
     }
 
     private void end(@Nullable RdbLoader ended, @Nullable String failure) {
@@ -203,6 +228,7 @@ public final class Loading {
         loader = null;
         listener = null;
         next = null;
+        delay = null;
         if (failed && manner != Manner.IN_PLACE) {
             keyspace.clear();
         }
@@ -243,7 +269,8 @@ public final class Loading {
         }
     }
 
-    private void writeProgress(InfoText out, long total, long loaded) {
+    private void writeProgress(InfoText out, long total, long read) {
+        long loaded = delay == null ? read : delay.loadedBytes(read);
         long elapsedMs = Math.max(1, engine.clock().nowMs() - beganMs);
         out.add("loading_start_time", beganMs / MILLIS_PER_SECOND)
                 .add("loading_total_bytes", total)

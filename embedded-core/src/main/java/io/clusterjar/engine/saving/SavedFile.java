@@ -67,6 +67,11 @@ public final class SavedFile implements Load {
     }
 
     @Override
+    public long entries() {
+        return loader.loaded() + loader.expired().size();
+    }
+
+    @Override
     public void close() {
         file.close();
     }

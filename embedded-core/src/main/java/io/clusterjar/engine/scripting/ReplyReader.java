@@ -54,8 +54,15 @@ final class ReplyReader {
             case '~' -> set((int) integer(), call);
             case '(' -> single(BIG_NUMBER, line());
             case '=' -> verbatim((int) integer());
+            case '|' -> valueAfterAttribute((int) integer(), call);
             default -> throw new LuaError("a reply of type " + (char) type);
         };
+    }
+
+    /** Scripts do not see attributes. */
+    private @Nullable Object valueAfterAttribute(int pairs, LuaCall call) {
+        map(pairs, call);
+        return value(call);
     }
 
     /** As C reads it, whatever Redis writes: {@code inf}, {@code -inf}, {@code nan}. */
@@ -131,7 +138,7 @@ final class ReplyReader {
 
     private Object map(int pairs, LuaCall call) {
         call.claim(2 * ELEMENT_BYTES * pairs);
-        LuaTable table = new LuaTable(0, pairs);
+        LuaTable table = new LuaTable(0, 0); // not presized, so that it iterates in the same order as in Redis
         for (int i = 0; i < pairs; i++) {
             Object key = value(call);
             table.set(key, value(call));
@@ -141,7 +148,7 @@ final class ReplyReader {
 
     private Object set(int count, LuaCall call) {
         call.claim(ELEMENT_BYTES * count);
-        LuaTable table = new LuaTable(0, count);
+        LuaTable table = new LuaTable(0, 0);
         for (int i = 0; i < count; i++) {
             table.set(value(call), true);
         }

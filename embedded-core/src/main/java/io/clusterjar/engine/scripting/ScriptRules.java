@@ -62,7 +62,8 @@ final class ScriptRules {
     /** Why {@code command} is not run, with its code; null when it may. */
     @Nullable
     String refuse(Command command, Args args) {
-        if (command.has(CommandFlag.NOSCRIPT)) {
+        if (command.has(CommandFlag.NOSCRIPT)
+                && !(calls.allowsNoScriptCommands() && NoScriptOverride.allows(command, args))) {
             return "ERR This Redis command is not allowed from script";
         }
         boolean isJudged = calls.isJudged(caller, command);

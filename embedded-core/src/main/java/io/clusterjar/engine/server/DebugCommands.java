@@ -9,12 +9,15 @@ import io.clusterjar.command.Words;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.ClientEviction;
 import io.clusterjar.engine.EngineCall;
+import io.clusterjar.engine.LoadDelay;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.RespWriter;
 import io.clusterjar.store.Digest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** {@code DEBUG}: the subcommands that tests of clients use. */
 final class DebugCommands {
@@ -23,9 +26,12 @@ final class DebugCommands {
     /** Greatest {@code QUICKLIST-PACKED-THRESHOLD}: a little less than 4 GB. */
     private static final long MAX_PACKED_BYTES = (1L << 32) - (1 << 20);
 
+    private static final Pattern LEADING_INTEGER = Pattern.compile("\\s*([+-]?[0-9]{1,18})");
+
     private DebugCommands() {}
 
-    static CallOutcome run(EngineCall call, ServerHost host) {
+    static CallOutcome run(EngineCall call, EngineCommands server) {
+        ServerHost host = server.host();
         Args args = call.args();
         Reply reply = call.reply();
         int count = args.count();
@@ -45,16 +51,30 @@ final class DebugCommands {
             }
             case "set-active-expire" -> {
                 if (count == 3) {
-                    call.engine().expiry().active(!args.text(2).equals("0"));
+                    call.engine().expiry().active(leadingInteger(args.text(2)) != 0);
+                    return reply.ok();
+                }
+            }
+            case "set-disable-deny-scripts" -> {
+                if (count == 3) {
+                    call.engine().innerCalls().allowNoScriptCommands(leadingInteger(args.text(2)) != 0);
+                    return reply.ok();
+                }
+            }
+            case "aof-flush-sleep" -> {
+                if (count == 3) {
+                    server.aofFlushSleep().set(leadingInteger(args.text(2)));
                     return reply.ok();
                 }
             }
             case "reload" -> {
                 reload(args, host);
+                sleepForLoadDelay(call, host);
                 return reply.ok();
             }
             case "loadaof" -> {
                 host.loadLog();
+                sleepForLoadDelay(call, host);
                 return reply.ok();
             }
             case "change-repl-id" -> {
@@ -94,7 +114,7 @@ final class DebugCommands {
             }
             case "pause-cron" -> {
                 if (count == 3) {
-                    call.engine().pauseCron(!args.text(2).equals("0"));
+                    call.engine().pauseCron(leadingInteger(args.text(2)) != 0);
                     return reply.ok();
                 }
             }
@@ -156,7 +176,7 @@ final class DebugCommands {
             case "stringmatch-test" -> {
                 return call.reply().status("Apparently Redis did not crash: test passed");
             }
-            case "leak", "set-disable-deny-scripts", "aof-flush-sleep" -> {
+            case "leak" -> {
                 if (count == 3) {
                     return call.reply().ok();
                 }
@@ -185,6 +205,20 @@ final class DebugCommands {
             default -> throw CommandError.wrongSubcommand(args);
         }
         throw CommandError.wrongSubcommand(args);
+    }
+
+    /** Parses like C's {@code atoi}: the digits at the start count, and a text without any is 0. */
+    private static long leadingInteger(String text) {
+        Matcher digits = LEADING_INTEGER.matcher(text);
+        return digits.lookingAt() ? Long.parseLong(digits.group(1)) : 0;
+    }
+
+    private static void sleepForLoadDelay(EngineCall call, ServerHost host) {
+        long delayMs = LoadDelay.totalMs(
+                call.config(), (double) call.engine().databases().size());
+        if (delayMs > 0) {
+            host.sleep(delayMs);
+        }
     }
 
     private static void reload(Args args, ServerHost host) {

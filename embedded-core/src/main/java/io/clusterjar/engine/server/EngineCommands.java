@@ -22,11 +22,13 @@ public final class EngineCommands {
     private final ConfiguredUsers users;
     private final DenialLog denials;
     private final Engine engine;
+    private final AofFlushSleep aofFlushSleep;
     private ServerHost host = new ServerHost() {};
 
     /** Teaches {@code engine} its own commands; once for each engine. */
     public EngineCommands(Engine engine) {
         this.engine = engine;
+        aofFlushSleep = new AofFlushSleep(engine, durationMs -> host.sleep(durationMs));
         tracking = new Tracking(engine);
         engine.add(new ConnectionCommands(pubSub, tracking));
         engine.add(new ClientCommands(tracking));
@@ -58,6 +60,8 @@ public final class EngineCommands {
         slowLog.beginAnew();
         latency.forgetAll();
         denials.clear();
+        aofFlushSleep.set(0);
+        engine.innerCalls().allowNoScriptCommands(false);
         users.beginAnew();
     }
 
@@ -93,6 +97,10 @@ public final class EngineCommands {
 
     ServerHost host() {
         return host;
+    }
+
+    AofFlushSleep aofFlushSleep() {
+        return aofFlushSleep;
     }
 
     SlowLog slowLog() {

@@ -34,7 +34,7 @@ final class ServerCommands implements CommandGroup {
             case INFO -> info(own);
             case TIME -> time(own);
             case MONITOR -> monitor(own);
-            case DEBUG -> DebugCommands.run(own, all.host());
+            case DEBUG -> DebugCommands.run(own, all);
             case CONFIG, CONFIG_HELP -> Help.reply(call, "CONFIG");
             case CONFIG_GET -> ConfigCommands.get(call);
             case CONFIG_SET -> ConfigCommands.set(call);

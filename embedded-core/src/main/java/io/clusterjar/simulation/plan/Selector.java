@@ -280,7 +280,7 @@ public sealed interface Selector {
 
         @Override
         public List<Endpoint> bind(RedisDeployment deployment) {
-            return deployment.findMasterOf(key).<List<Endpoint>>map(List::of).orElse(List.of());
+            return KeyMaster.of(deployment, key).<List<Endpoint>>map(List::of).orElse(List.of());
         }
 
         @Override
@@ -309,7 +309,7 @@ public sealed interface Selector {
         @Override
         public List<Endpoint> bind(RedisDeployment deployment) {
             List<ClusterNode> replicas =
-                    deployment.findMasterOf(key).map(deployment::replicasOf).orElse(List.of());
+                    KeyMaster.of(deployment, key).map(deployment::replicasOf).orElse(List.of());
             return replicas.isEmpty() ? List.of() : List.of(replicas.get(0));
         }
 

@@ -1,0 +1,55 @@
+package io.clusterjar.engine.server;
+
+import io.clusterjar.config.ConfigKey;
+import io.clusterjar.engine.Engine;
+import io.clusterjar.engine.Feed;
+import io.clusterjar.protocol.Args;
+import java.util.function.LongConsumer;
+
+/** Implements {@code DEBUG AOF-FLUSH-SLEEP}: the node sleeps in each event-loop iteration that writes to the AOF. */
+final class AofFlushSleep implements Feed {
+    private static final long MICROS_PER_MILLI = 1000;
+
+    private final Engine engine;
+    private final LongConsumer sleepMs;
+    private long durationUs;
+    private boolean registered;
+    private boolean written;
+
+    AofFlushSleep(Engine engine, LongConsumer sleepMs) {
+        this.engine = engine;
+        this.sleepMs = sleepMs;
+    }
+
+    /** Sets the duration. The feed is registered on first use, so that other nodes do not pay for it. */
+    void set(long micros) {
+        durationUs = micros;
+        if (micros > 0 && !registered) {
+            registered = true;
+            engine.addFeed(this);
+        }
+    }
+
+    @Override
+    public int kind() {
+        return LOG;
+    }
+
+    @Override
+    public boolean isIdle() {
+        return durationUs <= 0 || !engine.config().flag(ConfigKey.APPENDONLY);
+    }
+
+    @Override
+    public void feed(int database, Args words) {
+        written = true;
+    }
+
+    @Override
+    public void endOfTurn() {
+        if (written && !isIdle()) {
+            sleepMs.accept((durationUs - 1) / MICROS_PER_MILLI + 1);
+        }
+        written = false;
+    }
+}
