@@ -226,14 +226,14 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     /**
      * What clients need to connect by TLS.
      *
-     * @throws IllegalStateException when there is nothing to hand out: the deployment was not built with
-     *     {@link DeploymentBuilder#tls()}, or with certificates of its own, or lives in virtual time
+     * @throws IllegalStateException if the deployment was built with neither {@link DeploymentBuilder#tls()} nor
+     *     {@code tls-cert-file}, or runs in virtual time
      */
     public Tls tls() {
         Tls found = tls;
         if (found == null) {
             throw new ClusterjarException(
-                    launcher.name() + " has made no certificates: the builder's tls() lets it, in real time");
+                    launcher.name() + " has no certificates: call tls() on the builder, and start it in real time");
         }
         return found;
     }
