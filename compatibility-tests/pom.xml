@@ -12,7 +12,7 @@
 
   <artifactId>clusterjar-compatibility-tests</artifactId>
   <name>clusterjar-compatibility-tests</name>
-  <description>Checks all artifacts against the API and the stored data of earlier releases. Never deployed.</description>
+  <description>Checks all artifacts against the API and stored data of releases. Never deployed.</description>
 
   <properties>
     <module.name>io.clusterjar.compatibility</module.name>

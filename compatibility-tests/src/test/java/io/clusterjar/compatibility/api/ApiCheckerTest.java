@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compiles two versions of a small module and checks the verdict. In the tables, {@code +} stands for {@code public}. */
+/** Compiles two versions of a module and checks the verdict. In the tables, {@code +} means {@code public}. */
 class ApiCheckerTest {
     private static final String MODULE = "module m { exports p; }";
 
@@ -88,7 +88,7 @@ class ApiCheckerTest {
             +enum A { X }                         | +enum A { X {}, Y }
             +interface A { void m(); }            | +interface A { default void m() {} static void n() {} }
             +interface A { void m(); }            | interface B { void m(); } +interface A extends B {}
-            +sealed interface A {} enum B implements A {} | +sealed interface A { int ordinal(); } enum B implements A {}
+            +sealed interface A {} enum B implements A {}|+sealed interface A { String name(); } enum B implements A {}
             +@interface A { int v(); }            | +@interface A { int v() default 1; int w() default 2; }
             @Target(TYPE) +@interface A {}        | @Target({TYPE, FIELD}) +@interface A {}
             +static final String F = "a = b\\n";  | +static final String F = "a = b\\n";
