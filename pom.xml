@@ -375,7 +375,7 @@
         </property>
       </activation>
       <modules>
-        <module>compatibility-tests</module>
+        <module>embedded-core/compatibility-tests</module>
         <module>embedded-core/test-summary</module>
       </modules>
     </profile>

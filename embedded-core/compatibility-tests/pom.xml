@@ -8,6 +8,7 @@
     <groupId>io.clusterjar</groupId>
     <artifactId>clusterjar-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>clusterjar-compatibility-tests</artifactId>
