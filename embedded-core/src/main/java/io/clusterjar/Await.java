@@ -75,7 +75,7 @@ public final class Await {
     /**
      * Waits for the master of the slot that {@code key} is in. With sentinels, {@code key} is the name of a master.
      *
-     * @throws ClusterjarException if the deployment has several standalone masters, because no key belongs to one of them
+     * @throws ClusterjarException if the deployment has several standalone masters, so that the key is ambiguous
      */
     public MasterAwait masterOf(String key) {
         Objects.requireNonNull(key, "key");

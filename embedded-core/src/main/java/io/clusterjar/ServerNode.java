@@ -164,9 +164,9 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
      * order first. A master says {@code cluster_state:fail} for its first seconds, as in Redis:
      * {@code await().clusterOk()} waits for them.
      *
-     * <p>With {@code key-load-delay} the node replies {@code LOADING} for that many microseconds of cluster time per key,
-     * and this method waits for up to 60 seconds. In virtual time, or while the clock is frozen, it returns at once,
-     * and the node is loading until the clock has advanced.
+     * <p>With {@code key-load-delay} the node replies {@code LOADING} for that many microseconds of cluster time per
+     * key, and this method waits for up to 60 seconds. In virtual time, or while the clock is frozen, it returns at
+     * once, and the node is loading until the clock has advanced.
      */
     public void restart() {
         deployment.lives().startAgain(this, false);

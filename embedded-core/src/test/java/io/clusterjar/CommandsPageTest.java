@@ -23,8 +23,8 @@ class CommandsPageTest {
             Map.entry("config|set", "some parameters cannot be had, see [parameters.md](parameters.md)"),
             Map.entry(
                     "debug",
-                    "subcommands that inspect the allocator or the process, and `JMAP`, are missing; [a few are limited]"
-                            + "(settings.md#debug-subcommands)"),
+                    "subcommands that inspect the allocator or the process, and `JMAP`, are missing; "
+                            + "[a few are limited](settings.md#debug-subcommands)"),
             Map.entry(
                     "eval",
                     "scripts and functions have no `getfenv`, `setfenv` and `newproxy`, and cannot change the metatable of"

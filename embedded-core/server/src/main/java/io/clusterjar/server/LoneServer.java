@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -88,8 +90,16 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
             boolean open = true;
             while (open && !over[0]) {
                 open = home.ifOpen(() -> over[0] = end.isDone() || goesOn());
+                if (!over[0]) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(home.query(this::loadDelayMs)));
+                }
             }
         });
+    }
+
+    /** Returns how long {@code key-load-delay} postpones the next call of {@link #goesOn}. */
+    long loadDelayMs() {
+        return 0;
     }
 
     /** Loads a part of what it had; whether that was all, and it serves now. */

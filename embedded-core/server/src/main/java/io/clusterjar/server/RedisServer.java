@@ -129,6 +129,11 @@ final class RedisServer extends LoneServer {
     }
 
     @Override
+    long loadDelayMs() {
+        return Objects.requireNonNull(node).loadDelayMs();
+    }
+
+    @Override
     boolean isLoading() {
         return !loaded;
     }

@@ -38,6 +38,24 @@ class LoneServerTest {
     }
 
     @Test
+    void shouldServeSavedKeysWhenLoadDelayHasPassed() throws IOException {
+        int port = ServerProcess.freePorts(1).get(0);
+        ServerConfig config = new ServerConfig();
+        config.set(ConfigKey.PORT, port);
+        config.set(ConfigKey.KEY_LOAD_DELAY, 50_000);
+        ServerLog log = new ServerLog(1, new PrintStream(said, true, StandardCharsets.UTF_8));
+        for (long run = 1; run <= 2; run++) {
+            try (RedisServer server = RedisServer.start(config.copy(), directory, log)) {
+                server.load();
+                try (Jedis jedis = ServerProcess.client(port)) {
+                    assertThat(jedis.incr("runs")).isEqualTo(run);
+                    jedis.save();
+                }
+            }
+        }
+    }
+
+    @Test
     void shouldLeaveItsDirectoryToTheNextWhenItHasEnded() throws IOException {
         int port = ServerProcess.freePorts(1).get(0);
         RedisServer first = start(port);

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 /**
  * The {@code noscript} commands that a script may call after {@code DEBUG SET-DISABLE-DENY-SCRIPTS 1}.
  *
- * <p>Redis then allows all of them. Commands that change the connection, run or replace scripts, save or replace the data,
- * or change the node's role stay refused here, because a script can be suspended between two calls.
+ * <p>Redis then allows all of them. Commands that change the connection, run or replace scripts, save or replace the
+ * data, or change the node's role stay refused here, because a script can be suspended between two calls.
  */
 final class NoScriptOverride {
     private static final List<String> ALLOWED_PREFIXES = List.of(
