@@ -105,6 +105,15 @@ public final class DeploymentSpec {
         return Duration.ofMillis(config().number(ConfigKey.CLUSTER_NODE_TIMEOUT));
     }
 
+    /**
+     * Returns the sentinels' {@code failover-timeout}, or empty for a deployment without sentinels.
+     *
+     * @since 0.1.0
+     */
+    public Optional<Duration> failoverTimeout() {
+        return Optional.ofNullable(sentinels).map(SentinelPlan::failoverTimeout);
+    }
+
     private ServerConfig config() {
         return launch.places().get(0).config();
     }

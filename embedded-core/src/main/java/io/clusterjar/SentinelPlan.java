@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SentinelPlan(SentinelShape shape, ServerConfig config, List<Integer> ports, boolean runsScripts) {
     private static final String DOWN_AFTER = "down-after-milliseconds";
+    private static final String FAILOVER_TIMEOUT = "failover-timeout";
 
     /** Their places. In virtual time there is no machine around them. */
     List<Place> places(boolean live) {
@@ -33,12 +34,20 @@ record SentinelPlan(SentinelShape shape, ServerConfig config, List<Integer> port
 
     /** After how long without an answer a server counts as down. */
     Duration downAfter() {
+        return option(DOWN_AFTER, Duration.ofSeconds(30));
+    }
+
+    Duration failoverTimeout() {
+        return option(FAILOVER_TIMEOUT, Duration.ofMinutes(3));
+    }
+
+    private Duration option(String prefix, Duration byDefault) {
         return shape.options().stream()
-                .filter(line -> line.startsWith(DOWN_AFTER))
+                .filter(line -> line.startsWith(prefix))
                 .findFirst()
                 .map(line -> line.substring(line.indexOf('"') + 1, line.length() - 1))
                 .map(value -> Duration.ofMillis(Long.parseLong(value)))
-                .orElse(Duration.ofSeconds(30));
+                .orElse(byDefault);
     }
 
     /** The same for the first masters, with other numbers of replicas, on ports that are free. */

@@ -186,7 +186,8 @@ public final class Simulation {
     }
 
     /**
-     * How long the cluster may take to converge once everything is healed; 20 node timeouts and a minute by default.
+     * Sets how long the deployment may take to converge after all faults are healed. The default is 20 node timeouts
+     * plus one minute; with sentinels, three failover timeouts are added.
      *
      * @param limit zero to 50 years
      */

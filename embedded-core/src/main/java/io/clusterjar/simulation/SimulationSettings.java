@@ -33,7 +33,11 @@ final class SimulationSettings implements Cloneable {
     SimulationSettings(DeploymentSpec spec) {
         this.spec = spec;
         this.specHash = TextHash.of(spec.toString());
-        this.convergence = Duration.ofMillis(20 * topology().nodeTimeoutMs()).plusSeconds(60);
+        // Sentinels retry a failover after two failover timeouts, and repoint a stray replica after another one.
+        Duration sentinelDelays = spec.failoverTimeout().orElse(Duration.ZERO).multipliedBy(3);
+        this.convergence = Duration.ofMillis(20 * topology().nodeTimeoutMs())
+                .plusSeconds(60)
+                .plus(sentinelDelays);
     }
 
     Topology topology() {
