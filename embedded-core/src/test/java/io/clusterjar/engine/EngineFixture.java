@@ -11,6 +11,7 @@ import io.clusterjar.net.StreamPlane;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.testing.RespText;
 import io.clusterjar.time.Clock;
+import io.clusterjar.time.Processor;
 import io.clusterjar.time.RandomSource;
 import io.clusterjar.time.Timers;
 import java.io.ByteArrayOutputStream;
@@ -284,7 +285,31 @@ public final class EngineFixture {
         }
     }
 
-    private final class FakeTimers implements Timers {
+    private final class FakeTimers implements Timers, Processor {
+        @Override
+        public Processor processor() {
+            return this;
+        }
+
+        /** The fixture's clock plays the role of real time, so that {@code T.SLEEP} counts as a script's work. */
+        @Override
+        public boolean isRealTime() {
+            return true;
+        }
+
+        @Override
+        public long realNs() {
+            return monotonicNs;
+        }
+
+        @Override
+        public void limitClockSpeed(boolean limited) {}
+
+        @Override
+        public Timer nextSlice(long delayMs, Runnable slice) {
+            return after(delayMs, slice);
+        }
+
         private final class Task implements Timer {
             final long atNs;
             final long order;

@@ -81,7 +81,7 @@ class SentinelScriptsLikeRedisTest {
 
     @Test
     void shouldEndWithTheSentinelThatHasCalledIt() throws Exception {
-        Path script = Files.writeString(directory.resolve("endless"), "#!/bin/sh\nexec sleep 1000\n");
+        Path script = Files.writeString(directory.resolve("endless"), "#!/bin/sh\nexec /bin/sleep 1000\n");
         assertThat(script.toFile().setExecutable(true)).isTrue();
         ProcessHandle process;
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
