@@ -2,6 +2,7 @@ package io.clusterjar.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterjar.base.Memory;
 import io.clusterjar.engine.EngineFixture.Client;
 import io.clusterjar.engine.saving.Loading;
 import io.clusterjar.engine.scripting.Scripts;
@@ -29,6 +30,32 @@ class PausedScriptsTest {
         begin("", "1");
         world.advance(1000);
         assertThat(client.replies()).isEqualTo(":1\\r\\n");
+    }
+
+    @Test
+    void shouldReplyWithOomWhenTheResultDoesNotFitInMemory() {
+        Memory oneMegabyte = new Memory() {
+            @Override
+            public boolean lends(long bytes) {
+                return bytes < 1_000_000;
+            }
+
+            @Override
+            public boolean keeps(long bytes) {
+                return true;
+            }
+        };
+        EngineFixture small = new EngineFixture(oneMegabyte, List.of());
+        Scripts unused = new Scripts(small.engine());
+        Client reader = small.client();
+
+        reader.send(
+                "EVAL \"redis.call('t.sleep', 30) redis.call('t.sleep', 30) local v, r = string.rep('x', 100000), {}"
+                        + " for i = 1, 40 do r[i] = v end return r\" 0");
+        assertThat(reader.replies()).as("the script is paused").isEmpty();
+        small.advance(1000);
+
+        assertThat(reader.replies()).startsWith("-OOM ");
     }
 
     /** In Redis nobody gives up while a script runs. */

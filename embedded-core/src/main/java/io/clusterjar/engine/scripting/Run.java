@@ -1,5 +1,6 @@
 package io.clusterjar.engine.scripting;
 
+import io.clusterjar.command.CommandError;
 import io.clusterjar.engine.Caller;
 import io.clusterjar.engine.Connection;
 import io.clusterjar.lua.Execution;
@@ -110,6 +111,20 @@ final class Run {
             message += " script: " + script.name() + ", on " + source + ":" + line + ".";
         }
         out.error(message);
+    }
+
+    /**
+     * Writes the reply of a script that was paused. If the reply does not fit in memory and the script wrote nothing,
+     * the client gets an OOM error and keeps its connection, as it does for a script that never paused.
+     */
+    void answerAfterPause(ReplyWriter replies, RespWriter out) {
+        int start = out.length();
+        boolean wasCut = out.isCut();
+        answer(replies, out);
+        if (out.isCut() && !wasCut && !rules.hasWritten()) {
+            out.truncate(start);
+            out.error(CommandError.outOfMemory().text());
+        }
     }
 
     private static @Nullable String text(@Nullable Object value) {

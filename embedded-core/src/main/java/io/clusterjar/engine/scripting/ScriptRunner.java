@@ -265,7 +265,8 @@ final class ScriptRunner implements Watch, DebugSession.Script {
             if (session != null) {
                 session.end();
             }
-            engine.waiters().resume(run.client(), run.isErrorCounted(), reply -> run.answer(replies, reply.out()));
+            engine.waiters()
+                    .resume(run.client(), run.isErrorCounted(), reply -> run.answerAfterPause(replies, reply.out()));
             return;
         }
         if (session != null && session.isStopped()) {
