@@ -106,7 +106,18 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
     }
 
     private String monitor(int group, List<Member> masters) {
-        return "monitor " + names.get(group) + " " + place(masters.get(group).address()) + " " + quorum;
+        return "monitor " + names.get(group) + " " + monitored(masters.get(group)) + " " + quorum;
+    }
+
+    /** Returns the master's announced host name if sentinels report host names, as they would after a failover. */
+    private String monitored(Member master) {
+        String announced = master.firstParameter(ConfigKey.REPLICA_ANNOUNCE_IP.configName());
+        boolean usesName = option("resolve-hostnames").equalsIgnoreCase("yes")
+                && option("announce-hostnames").equalsIgnoreCase("yes")
+                && !announced.isEmpty()
+                && !InstanceAddress.isLiteral(announced);
+        String byName = announced + " " + master.address().port();
+        return usesName && discovered(master, announced).equals(byName) ? byName : place(master.address());
     }
 
     private static String place(Address address) {

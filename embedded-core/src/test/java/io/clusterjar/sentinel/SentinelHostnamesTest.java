@@ -108,4 +108,27 @@ class SentinelHostnamesTest {
             assertThat(sentinel.masterOf("mymaster")).contains(next);
         }
     }
+
+    @Test
+    void shouldReportTheInitialMasterByNameWhenHostNamesAreAnnounced() {
+        assertThat(initialMasterHost("localhost", "yes", "yes")).isEqualTo("localhost");
+    }
+
+    @Test
+    void shouldReportTheInitialMasterByAddressWhenItsNameIsNotUsable() {
+        assertThat(initialMasterHost("localhost", "no", "yes")).isEqualTo("127.0.0.1");
+        assertThat(initialMasterHost("localhost", "yes", "no")).isEqualTo("127.0.0.1");
+        assertThat(initialMasterHost("gone.invalid", "yes", "yes")).isEqualTo("127.0.0.1");
+    }
+
+    private static Object initialMasterHost(String announced, String resolve, String announce) {
+        try (EmbeddedSentinel redis = EmbeddedSentinel.builder()
+                .replicas(0)
+                .config("replica-announce-ip", announced)
+                .sentinelConfig("resolve-hostnames", resolve)
+                .sentinelConfig("announce-hostnames", announce)
+                .startStepped(1)) {
+            return ((List<?>) redis.sentinel(0).execute("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")).get(0);
+        }
+    }
 }
