@@ -115,6 +115,9 @@ public final class Await {
      *
      * <p>A standalone deployment has converged when each master, or a replica that replaced it, is running, and every
      * running replica is in sync with a running master.
+     *
+     * <p>An isolated node is still running, so this can return before the other nodes detect a network fault. Use
+     * {@code masterOf(key).isNot(master)} to wait for the failover of an isolated master.
      */
     public void converged() {
         standing("converged", deployment::converged);
@@ -123,7 +126,7 @@ public final class Await {
     /**
      * Waits until at least one Redis node is running and every running replica of a running master has caught up with
      * it. Nodes that are down or paused, and their replicas, are skipped. Use {@link #converged} to require running
-     * masters as well.
+     * masters as well. To ensure that a write survives a failover, call this before stopping the master.
      */
     public void replicated() {
         standing("replicated", deployment::runningAndReplicated);

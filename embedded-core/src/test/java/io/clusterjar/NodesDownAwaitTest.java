@@ -119,4 +119,38 @@ class NodesDownAwaitTest {
             assertThat(redis.await().masterOf("b").isKnown()).isSameAs(redis.node(1));
         }
     }
+
+    @Test
+    void shouldSkipALaggingReplicaWhenItsMasterIsDown() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
+            ClusterNode master = cluster.masterOf("k");
+            ClusterNode replica = cluster.replicaOf("k");
+            cluster.network().partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION));
+            master.execute("SET", "k", "v");
+            master.crash();
+
+            cluster.await().replicated();
+
+            assertThat(replica.keyCount()).isZero();
+        }
+    }
+
+    @Test
+    void shouldConvergeOnlyBeforeDetectionOrAfterHealingWhenAMasterIsIsolated() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
+            ClusterNode master = cluster.masterOf("k");
+            ClusterNode replica = cluster.replicaOf("k");
+            cluster.network().isolate(master);
+
+            cluster.await().converged();
+            assertThat(replica.isMaster()).isFalse();
+
+            cluster.await().masterOf("k").isNot(master);
+            assertThat(cluster.isConverged()).isFalse();
+
+            cluster.network().heal();
+            cluster.await().converged();
+            assertThat(master.master()).contains(replica);
+        }
+    }
 }
