@@ -167,11 +167,15 @@ public final class DeploymentSpec {
                 StartChecks.requireNoCertificateFiles(all);
             }
             LaunchSpec known = all.with(ring == null ? this::shareCertificates : config -> show(ring, config));
-            return start(
+            RedisDeployment deployment = start(
                     known,
                     formation(),
                     new LiveWorld(launch.name(), seed == null ? LiveWorld.drawSeed() : seed, launch.eventLoops()),
                     ring == null ? userCertificates() : new Tls(ring));
+            if (ring == null) {
+                StartChecks.checkCertificates(known, cluster, shape.replicasPerMaster() > 0);
+            }
+            return deployment;
         } catch (RuntimeException | Error e) {
             if (ring != null) {
                 ring.delete();

@@ -7,9 +7,12 @@ import io.clusterjar.config.ServerConfig;
 import io.clusterjar.launch.HostFiles;
 import io.clusterjar.launch.LaunchSpec;
 import io.clusterjar.launch.Place;
+import io.clusterjar.runtime.tls.PeerLink;
 import java.lang.System.Logger.Level;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** Checks that run before a deployment starts, so that no setting or file is ignored silently. */
 final class StartChecks {
@@ -64,6 +67,44 @@ final class StartChecks {
                 }
             }
         }
+    }
+
+    /** Logs a warning for each certificate that real servers would reject on the links between them. */
+    static void checkCertificates(LaunchSpec launch, boolean isCluster, boolean hasReplicas) {
+        Set<PeerLink> links = new LinkedHashSet<>();
+        for (Place from : launch.places()) {
+            for (Place to : launch.places()) {
+                ServerConfig client = from.config();
+                ServerConfig server = to.config();
+                if (from.name().equals(to.name()) || !hasCertificate(client) || !hasCertificate(server)) {
+                    continue;
+                }
+                boolean usesBus = isCluster && isYes(client, ConfigKey.TLS_CLUSTER);
+                boolean connects =
+                        from.kind() == Place.Kind.SENTINEL || (hasReplicas && to.kind() != Place.Kind.SENTINEL);
+                if (usesBus || (connects && isYes(client, ConfigKey.TLS_REPLICATION))) {
+                    // The cluster bus verifies client certificates regardless of tls-auth-clients.
+                    boolean verifiesClient =
+                            usesBus || !server.text(ConfigKey.TLS_AUTH_CLIENTS).equals("no");
+                    links.add(new PeerLink(Tls.certificatesOf(client), Tls.certificatesOf(server), verifiesClient));
+                }
+            }
+        }
+        links.stream().flatMap(link -> link.problems().stream()).distinct().forEach(problem -> LazyLogger.of(
+                        StartChecks.class)
+                .log(
+                        Level.WARNING,
+                        launch.name() + ": " + problem + ". Real Redis servers would fail to connect to each"
+                                + " other (certificate verify failed). Embedded nodes connect because their"
+                                + " internal links do not use TLS"));
+    }
+
+    private static boolean hasCertificate(ServerConfig config) {
+        return !config.text(ConfigKey.TLS_CERT_FILE).isEmpty();
+    }
+
+    private static boolean isYes(ServerConfig config, ConfigKey key) {
+        return config.text(key).equals("yes");
     }
 
     /** Rejects parameters that engine PROCESS would override. */

@@ -49,7 +49,12 @@ public final class Tls {
 
     /** Uses the certificates that {@code config} names. */
     Tls(ServerConfig config) {
-        userCertificates = new UserCertificates(
+        userCertificates = certificatesOf(config);
+        ring = new LazyKeyRing(userCertificates);
+    }
+
+    static UserCertificates certificatesOf(ServerConfig config) {
+        return new UserCertificates(
                 new KeyFiles(
                         config.text(ConfigKey.TLS_CERT_FILE),
                         config.text(ConfigKey.TLS_KEY_FILE),
@@ -60,7 +65,6 @@ public final class Tls {
                         config.text(ConfigKey.TLS_CLIENT_KEY_FILE_PASS)),
                 config.text(ConfigKey.TLS_CA_CERT_FILE),
                 config.text(ConfigKey.TLS_CA_CERT_DIR));
-        ring = new LazyKeyRing(userCertificates);
     }
 
     private KeyRing clientRing() {

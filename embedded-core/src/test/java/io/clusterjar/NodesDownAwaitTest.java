@@ -122,7 +122,8 @@ class NodesDownAwaitTest {
 
     @Test
     void shouldSkipALaggingReplicaWhenItsMasterIsDown() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
+        try (EmbeddedCluster cluster =
+                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
             ClusterNode master = cluster.masterOf("k");
             ClusterNode replica = cluster.replicaOf("k");
             cluster.network().partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION));
@@ -137,7 +138,8 @@ class NodesDownAwaitTest {
 
     @Test
     void shouldConvergeOnlyBeforeDetectionOrAfterHealingWhenAMasterIsIsolated() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
+        try (EmbeddedCluster cluster =
+                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
             ClusterNode master = cluster.masterOf("k");
             ClusterNode replica = cluster.replicaOf("k");
             cluster.network().isolate(master);

@@ -63,6 +63,19 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         return chain.stream().anyMatch(each -> trusted.contains(each) || issuer(each, trusted) != null);
     }
 
+    /** Returns the certificate followed by its issuers, as far as they are in {@code trusted} or in the chain. */
+    List<X509Certificate> certificationPath(Collection<X509Certificate> trusted) {
+        List<X509Certificate> candidates = new ArrayList<>(trusted);
+        candidates.addAll(chain);
+        List<X509Certificate> path = new ArrayList<>();
+        X509Certificate next = chain.get(0);
+        while (next != null && !path.contains(next)) {
+            path.add(next);
+            next = issuer(next, candidates);
+        }
+        return path;
+    }
+
     private static @Nullable X509Certificate issuer(X509Certificate issued, Collection<X509Certificate> known) {
         for (X509Certificate each : known) {
             if (each.getSubjectX500Principal().equals(issued.getIssuerX500Principal()) && hasSigned(each, issued)) {

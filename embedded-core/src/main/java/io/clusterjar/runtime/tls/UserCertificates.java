@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param caDirectory {@code tls-ca-cert-dir}, or empty
  */
 public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, String caDirectory) {
-    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+    static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
     /**
      * Reads the files. Clients trust the nodes' CAs, and present the certificate that the nodes use as clients, if
@@ -35,7 +35,7 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
             if (!isNodeTrusted) { // the configured CAs only sign client certificates
                 trusted.add(node.chain().get(node.chain().size() - 1));
             }
-            KeyFiles files = client.certificate().isEmpty() || client.key().isEmpty() ? server : client;
+            KeyFiles files = outgoing();
             Credentials presented = Credentials.read(files).vouchedForBy(authorities);
             boolean isAccepted = presented.isTrustedBy(authorities) && allowsClientAuth(presented);
             return KeyRing.of(
@@ -49,6 +49,11 @@ public record UserCertificates(KeyFiles server, KeyFiles client, String caFile, 
                     "Cannot read the certificates configured by tls-cert-file and tls-ca-cert-file: " + e.getMessage(),
                     e);
         }
+    }
+
+    /** Returns the files that a node presents when it connects to another node. */
+    KeyFiles outgoing() {
+        return client.certificate().isEmpty() || client.key().isEmpty() ? server : client;
     }
 
     private static boolean allowsClientAuth(Credentials credentials) throws GeneralSecurityException {
