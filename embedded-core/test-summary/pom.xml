@@ -51,7 +51,7 @@
             <configuration>
               <mainClass>io.clusterjar.testsummary.SkippedComparisons</mainClass>
               <arguments>
-                <argument>${project.parent.basedir}</argument>
+                <argument>${project.basedir}/../..</argument>
                 <argument>${maven.build.timestamp}</argument>
               </arguments>
             </configuration>
