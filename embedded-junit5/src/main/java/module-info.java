@@ -14,6 +14,7 @@ module io.clusterjar.junit5 {
     requires static transitive org.assertj.core;
     requires static transitive redis.clients.jedis;
     requires static io.netty.common;
+    requires static io.netty.transport;
     requires static lettuce.core;
     requires static org.apache.commons.pool2;
     requires static redisson;

@@ -3,6 +3,7 @@ package io.clusterjar;
 import io.clusterjar.client.JavaReply;
 import io.clusterjar.client.Words;
 import io.clusterjar.node.NodeInside;
+import io.clusterjar.runtime.ViewPorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -55,6 +56,19 @@ public final class Backstage {
         deployment.checkOpen();
         byte[] reply = Behind.ask(() -> deployment.launcher().lives().administer(node.member(), words));
         return JavaReply.decode(reply, RedisErrorException::new);
+    }
+
+    /**
+     * Returns true if the node is running and no lasting network cut separates it from a client.
+     *
+     * @param view the view of the client, or null for a client that uses the node's own address
+     * @since 0.1.0
+     */
+    public static boolean isReachable(ServerNode node, @Nullable ClientView view) {
+        Objects.requireNonNull(node, "node");
+        RedisDeployment deployment = node.deployment();
+        String client = view == null ? ViewPorts.DEFAULT_ENDPOINT : deployment.endpointName(view);
+        return node.isRunning() && !deployment.network().separates(client, node.name());
     }
 
     /** Whether a node is down though no fault in force ended it. */

@@ -2,7 +2,9 @@ package io.clusterjar;
 
 import io.clusterjar.launch.Launcher;
 import io.clusterjar.launch.process.SourceAddresses;
+import io.clusterjar.net.StreamPlane;
 import io.clusterjar.net.virtual.Endpoints;
+import io.clusterjar.net.virtual.LinkId;
 import io.clusterjar.net.virtual.Links;
 import io.clusterjar.net.virtual.Rule;
 import io.clusterjar.net.virtual.Rules;
@@ -206,6 +208,12 @@ public final class Network {
             }
         });
         return all;
+    }
+
+    /** Returns true if client traffic between two endpoints is cut in either direction. */
+    boolean separates(String client, String node) {
+        return network.isCutForGood(new LinkId(client, node, StreamPlane.CLIENT))
+                || network.isCutForGood(new LinkId(node, client, StreamPlane.CLIENT));
     }
 
     /** Clients of servers that are not the deployment's do not come through it. */

@@ -1,15 +1,17 @@
 package io.clusterjar.integration;
 
+import io.clusterjar.Backstage;
+import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.NodeState;
 import io.clusterjar.ServerNode;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Redirects the connections of an injected client from a crashed master to the replica that Sentinel has promoted.
+ * Redirects the connections of an injected client from an unreachable master to the replica that Sentinel has promoted.
+ * A master is unreachable if it is down, paused or cut off from this client.
  *
  * <p>{@code await().masterOf(..)} returns as soon as one sentinel names the new master. A client may have asked another
  * sentinel, or may not have processed the notification yet. Thread-safe.
@@ -17,39 +19,43 @@ import java.util.function.ToIntFunction;
 public final class MasterSuccessor {
     private final EmbeddedSentinel deployment;
     private final String masterName;
-    private final ToIntFunction<ServerNode> portOf;
+    private final @Nullable ClientView view;
     /** The nodes known to belong to this master name. Connections to other nodes are never redirected. */
     private final Set<ClusterNode> members = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the mapping for one master name.
      *
-     * @param portOf the port at which the client reaches a node
+     * @param view the view of the client, or null if it uses the nodes' own addresses
      */
-    public MasterSuccessor(EmbeddedSentinel deployment, String masterName, ToIntFunction<ServerNode> portOf) {
+    public MasterSuccessor(EmbeddedSentinel deployment, String masterName, @Nullable ClientView view) {
         this.deployment = deployment;
         this.masterName = masterName;
-        this.portOf = portOf;
+        this.view = view;
         deployment.atOneMoment(() -> hasSentinel() && members.addAll(deployment.replicasOf(namedMaster())));
     }
 
-    /** Returns the port of the running master if {@code port} is that of a crashed master, else {@code port}. */
+    /** Returns the port of the current master if {@code port} is that of an unreachable one, else {@code port}. */
     public int resolve(int port) {
         for (ClusterNode node : members) {
-            if (node.state() == NodeState.DOWN && portOf.applyAsInt(node) == port) {
+            if (portOf(node) == port && !Backstage.isReachable(node, view)) {
                 return deployment.atOneMoment(() -> node.isMaster() && isMasterUp() ? masterPort() : port);
             }
         }
         return port;
     }
 
-    /** Returns true if the newest configuration of the sentinels names a master that is not down. */
+    /** Returns true if the newest configuration of the sentinels names a master that the client can reach. */
     public boolean isMasterUp() {
-        return deployment.atOneMoment(() -> hasSentinel() && namedMaster().state() != NodeState.DOWN);
+        return deployment.atOneMoment(() -> hasSentinel() && Backstage.isReachable(namedMaster(), view));
     }
 
     private int masterPort() {
-        return portOf.applyAsInt(namedMaster());
+        return portOf(namedMaster());
+    }
+
+    private int portOf(ServerNode node) {
+        return view == null ? node.port() : view.portOf(node);
     }
 
     private boolean hasSentinel() {

@@ -1,14 +1,18 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.Backstage;
 import io.clusterjar.ClientView;
 import io.clusterjar.EmbeddedSentinel;
-import io.clusterjar.ServerNode;
+import io.clusterjar.RedisDeployment;
 import io.clusterjar.integration.MasterSuccessor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -87,7 +91,8 @@ final class ClientParameters {
                 master,
                 request.deployment() instanceof EmbeddedSentinel redis ? redis.sentinelPassword() : "",
                 request.deployment().usesTls() ? request.deployment().tls() : null,
-                successor(request, master));
+                successor(request, master),
+                unreachablePorts(request));
         ExtensionContext context = request.context();
         String key = Deployments.key(request.type().getName() + " of " + master + " at " + addresses, context);
         return Deployments.computed(context, key, Running.class, () -> create(request, known, wanted))
@@ -98,9 +103,17 @@ final class ClientParameters {
         if (master.isEmpty()) {
             return null;
         }
-        ClientView view = request.view().orElse(null);
         return new MasterSuccessor(
-                (EmbeddedSentinel) request.deployment(), master, view == null ? ServerNode::port : view::portOf);
+                (EmbeddedSentinel) request.deployment(), master, request.view().orElse(null));
+    }
+
+    private static Supplier<Set<Integer>> unreachablePorts(ParameterRequest request) {
+        RedisDeployment deployment = request.deployment();
+        ClientView view = request.view().orElse(null);
+        return () -> deployment.nodes().stream()
+                .filter(node -> !Backstage.isReachable(node, view))
+                .map(node -> view == null ? node.port() : view.portOf(node))
+                .collect(Collectors.toSet());
     }
 
     /** The name of the master that a client asks sentinels for; empty when it asks none. */

@@ -3,6 +3,8 @@ package io.clusterjar.junit5;
 import io.clusterjar.Tls;
 import io.clusterjar.integration.MasterSuccessor;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param master under which name sentinels, which the addresses are, know whom it talks to; empty when there are none
  * @param sentinelPassword that of these sentinels; empty when they want none
  * @param tls what it needs to connect by TLS; null when it has to come without
- * @param successor redirects connections to a crashed master; null unless the client asks sentinels
+ * @param successor redirects connections to an unreachable master; null unless the client asks sentinels
+ * @param unreachablePorts returns the ports of the nodes that are down, paused or cut off from this client
  */
 record ClientRequest(
         Class<?> type,
@@ -25,7 +28,8 @@ record ClientRequest(
         String master,
         String sentinelPassword,
         @Nullable Tls tls,
-        @Nullable MasterSuccessor successor) {
+        @Nullable MasterSuccessor successor,
+        Supplier<Set<Integer>> unreachablePorts) {
     /** Whether it asks sentinels for its master. */
     boolean asksSentinels() {
         return !master.isEmpty();

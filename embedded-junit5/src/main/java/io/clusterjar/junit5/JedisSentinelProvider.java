@@ -11,7 +11,7 @@ import redis.clients.jedis.providers.SentineledConnectionProvider;
 import redis.clients.jedis.util.Pool;
 
 /**
- * The connections of an injected Sentinel client of Jedis. Jedis does not retry, so a pooled connection to a crashed
+ * The connections of an injected Sentinel client of Jedis. Jedis does not retry, so a pooled connection to a lost
  * master would fail the first command after a failover. This provider discards those connections once there is a
  * successor; the client's address mapper sends new ones to it.
  */

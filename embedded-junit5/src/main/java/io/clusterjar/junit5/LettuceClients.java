@@ -15,8 +15,6 @@ import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
-import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
-import io.lettuce.core.cluster.models.partitions.RedisClusterNode.NodeFlag;
 import io.lettuce.core.internal.HostAndPort;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultClientResources;
@@ -53,7 +51,9 @@ final class LettuceClients implements ClientLibrary {
 
     @Override
     public Client create(ClientRequest request) {
+        LettuceChannels channels = new LettuceChannels();
         ClientResources.Builder builder = DefaultClientResources.builder()
+                .nettyCustomizer(channels)
                 .ioThreadPoolSize(THREADS)
                 .computationThreadPoolSize(THREADS)
                 .reconnectDelay(Delay.exponential(Duration.ZERO, MAX_RECONNECT_DELAY, 2, TimeUnit.MILLISECONDS));
@@ -63,23 +63,29 @@ final class LettuceClients implements ClientLibrary {
                     HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));
         }
         ClientResources resources = builder.build();
-        return request.cluster() ? cluster(request, resources) : standalone(request, resources);
+        if (successor != null) {
+            channels.keepClosing(port -> successor.resolve(port) != port, resources.eventExecutorGroup());
+        }
+        return request.cluster() ? cluster(request, resources, channels) : standalone(request, resources);
     }
 
     @SuppressWarnings("deprecation") // The newest have these triggers on by themselves, others need to be told.
-    private static Client cluster(ClientRequest request, ClientResources resources) {
+    private static Client cluster(ClientRequest request, ClientResources resources, LettuceChannels channels) {
         List<RedisURI> nodes = request.addresses().stream()
                 .map(address -> uri(address, request.password(), request))
                 .toList();
         int rarer = request.tls() == null ? 1 : RARER_OVER_TLS;
-        QuietLettuce client = new QuietLettuce(resources, nodes);
+        QuietLettuce client = new QuietLettuce(
+                resources,
+                nodes,
+                new LettuceTopologyLoader(request.unreachablePorts(), channels, resources.eventExecutorGroup()));
         client.setOptions(ClusterClientOptions.builder()
                 .topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
                         .enablePeriodicRefresh(REFRESH_PERIOD.multipliedBy(rarer))
                         .enableAdaptiveRefreshTrigger(ClusterTopologyRefreshOptions.RefreshTrigger.values())
                         .adaptiveRefreshTriggersTimeout(REFRESH_AFTER_TRIGGER.multipliedBy(rarer))
                         .build())
-                .nodeFilter(LettuceClients::isInTopology)
+                .nodeFilter(LettuceTopologyLoader::isInTopology)
                 .socketOptions(SocketOptions.builder()
                         .connectTimeout(request.tls() == null ? CONNECT_TIMEOUT : CONNECT_TIMEOUT_OVER_TLS)
                         .build())
@@ -95,14 +101,6 @@ final class LettuceClients implements ClientLibrary {
             end(client, resources);
             throw e;
         }
-    }
-
-    /**
-     * Keeps a failed master until another node owns its slots. Lettuce rejects commands for a slot without an owner,
-     * and resends the commands queued for a node only when that node leaves the topology.
-     */
-    private static boolean isInTopology(RedisClusterNode node) {
-        return !node.is(NodeFlag.FAIL) || !node.getSlots().isEmpty();
     }
 
     private static Object clusterValue(String type, RedisClusterClient client) {

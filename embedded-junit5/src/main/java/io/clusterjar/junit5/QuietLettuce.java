@@ -7,6 +7,7 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.models.partitions.Partitions;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
+import io.lettuce.core.cluster.topology.ClusterTopologyRefresh;
 import io.lettuce.core.resource.ClientResources;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.Closeable;
@@ -30,8 +31,18 @@ final class QuietLettuce extends RedisClusterClient {
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(1);
 
-    QuietLettuce(ClientResources resources, List<RedisURI> nodes) {
+    private final LettuceTopologyLoader loader;
+
+    QuietLettuce(ClientResources resources, List<RedisURI> nodes, LettuceTopologyLoader loader) {
         super(resources, nodes);
+        this.loader = loader;
+    }
+
+    /** Runs in the constructor of the superclass, so only the returned function may read {@link #loader}. */
+    @Override
+    protected ClusterTopologyRefresh createTopologyRefresh() {
+        ClusterTopologyRefresh refresh = super.createTopologyRefresh();
+        return (seeds, connectTimeout, discovery) -> loader.load(refresh, seeds, connectTimeout, discovery);
     }
 
     /** Prefers the views that know the latest election. Lettuce itself does not compare configuration epochs. */

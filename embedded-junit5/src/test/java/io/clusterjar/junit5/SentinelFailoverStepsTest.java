@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.SentinelNode;
-import io.clusterjar.ServerNode;
 import io.clusterjar.integration.MasterSuccessor;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
@@ -75,8 +74,7 @@ class SentinelFailoverStepsTest {
         SentinelNode sentinel = redis.sentinel(0);
         RedisURI uri = RedisURI.Builder.sentinel(sentinel.host(), sentinel.port(), NAME)
                 .build();
-        try (var client =
-                new LettuceSentinelClient(resources, uri, new MasterSuccessor(redis, NAME, ServerNode::port))) {
+        try (var client = new LettuceSentinelClient(resources, uri, new MasterSuccessor(redis, NAME, null))) {
             client.connectMasterReplica();
             redis.clock().freeze();
             master.crash();
@@ -113,7 +111,7 @@ class SentinelFailoverStepsTest {
 
     @Test
     void shouldRedirectOnlyWhenTheCrashedMasterOfThatNameHasASuccessor() {
-        MasterSuccessor successor = new MasterSuccessor(redis, NAME, ServerNode::port);
+        MasterSuccessor successor = new MasterSuccessor(redis, NAME, null);
         ClusterNode other = redis.masterOf("carts");
         redis.clock().freeze();
         master.crash();

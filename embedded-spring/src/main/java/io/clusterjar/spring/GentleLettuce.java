@@ -2,7 +2,6 @@ package io.clusterjar.spring;
 
 import io.clusterjar.EmbeddedSentinel;
 import io.clusterjar.RedisDeployment;
-import io.clusterjar.ServerNode;
 import io.clusterjar.integration.MasterSuccessor;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode.NodeFlag;
@@ -52,7 +51,7 @@ final class GentleLettuce {
 
     private static void followSuccessor(ClientResources.Builder builder, EmbeddedSentinel redis) {
         MasterSuccessor successor =
-                new MasterSuccessor(redis, redis.masterNames().get(0), ServerNode::port);
+                new MasterSuccessor(redis, redis.masterNames().get(0), null);
         builder.reconnectDelay(() -> Delay.exponential(Duration.ZERO, MAX_RECONNECT_DELAY, 2, TimeUnit.MILLISECONDS))
                 .socketAddressResolver(MappingSocketAddressResolver.create((HostAndPort address) ->
                         HostAndPort.of(address.getHostText(), successor.resolve(address.getPort()))));

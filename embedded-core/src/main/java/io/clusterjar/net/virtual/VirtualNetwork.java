@@ -256,6 +256,15 @@ public final class VirtualNetwork {
         }
     }
 
+    /** Returns true if the link is cut until a fault is healed. Any thread. */
+    public boolean isCutForGood(LinkId link) {
+        Conditions[] found = new Conditions[1];
+        if (!whole) {
+            atSafepoint(() -> found[0] = conditions(link));
+        }
+        return found[0] != null && found[0].isCutForGood(nowNs.getAsLong());
+    }
+
     /** From now on tells {@code watcher} of changes. Called on a lane. */
     public void watch(LinkWatcher watcher) {
         synchronized (watchers) {
