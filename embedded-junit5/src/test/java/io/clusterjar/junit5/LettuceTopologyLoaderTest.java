@@ -21,9 +21,10 @@ class LettuceTopologyLoaderTest {
     void shouldRestartTheRefreshWhenANodeCrashesBeforeItReplies() throws Exception {
         RedisURI crashing = RedisURI.create("127.0.0.1", 1);
         RedisURI healthy = RedisURI.create("127.0.0.1", 2);
-        ClusterTopologyRefresh refresh = (seeds, timeout, discovery) -> seeds.equals(List.of(healthy)) && !discovery
-                ? CompletableFuture.completedFuture(Map.of(healthy, new Partitions()))
-                : new CompletableFuture<>();
+        ClusterTopologyRefresh refresh =
+                (seeds, timeout, discovery) -> healthy.equals(seeds.iterator().next()) && !discovery
+                        ? CompletableFuture.completedFuture(Map.of(healthy, new Partitions()))
+                        : new CompletableFuture<>();
         AtomicReference<Set<Integer>> unreachable = new AtomicReference<>(Set.of());
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
         try {
