@@ -21,6 +21,7 @@ final class CrowdedHeap implements AutoCloseable {
     private final Process jvm;
     private final BufferedReader answers;
     private final int port;
+    private final StringBuilder logged = new StringBuilder();
 
     CrowdedHeap(String... options) throws IOException {
         List<String> all = new ArrayList<>(List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"));
@@ -32,7 +33,7 @@ final class CrowdedHeap implements AutoCloseable {
 
     /** What the JVM says next; what it logs meanwhile is passed over. */
     private String answer() throws IOException {
-        StringBuilder logged = new StringBuilder();
+        logged.setLength(0);
         CompletableFuture<Void> impatience = impatience();
         try {
             for (String line = answers.readLine(); line != null; line = answers.readLine()) {
@@ -59,6 +60,11 @@ final class CrowdedHeap implements AutoCloseable {
         orders.write((order + "\n").getBytes(StandardCharsets.US_ASCII));
         orders.flush();
         return answer();
+    }
+
+    /** Returns what the JVM logged before its last answer. */
+    String log() {
+        return logged.toString();
     }
 
     /** A client of the master. */

@@ -259,7 +259,9 @@ class CrowdedHeapTest {
 
     @Test
     void shouldKeepAllNodesOfAClusterWhenTheApplicationTakesAllMemory() throws Exception {
-        assertThat(heap.tell("outlive 20")).isEqualTo("[RUNNING, RUNNING, RUNNING, RUNNING, RUNNING, RUNNING]");
+        assertThat(heap.tell("outlive 20"))
+                .as(heap::log)
+                .isEqualTo("[RUNNING, RUNNING, RUNNING, RUNNING, RUNNING, RUNNING]");
     }
 
     /** Writes on, over a new connection when one was closed. */

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class ListValue extends Value {
     private static final int ENTRY_OVERHEAD_BYTES = 8;
     private static final int PACK_OVERHEAD_BYTES = 7;
-    private static final int OBJECT_BYTES = 56;
+    private static final int OBJECT_BYTES = 64;
     /** A node, its listpack, and the head of its array. */
-    private static final int NODE_BYTES = 24 + 32 + 16;
+    private static final int NODE_BYTES = 32 + 32 + 16;
     /** Nodes at each end that are not folded: lists are read and changed there. */
     private static final int OPEN_NODES = 2;
 
