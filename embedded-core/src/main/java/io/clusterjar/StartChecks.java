@@ -71,6 +71,9 @@ final class StartChecks {
 
     /** Logs a warning for each certificate that real servers would reject on the links between them. */
     static void checkCertificates(LaunchSpec launch, boolean isCluster, boolean hasReplicas) {
+        if (launch.places().stream().noneMatch(place -> hasCertificate(place.config()))) {
+            return; // no TLS class is loaded for a deployment without TLS
+        }
         Set<PeerLink> links = new LinkedHashSet<>();
         for (Place from : launch.places()) {
             for (Place to : launch.places()) {
