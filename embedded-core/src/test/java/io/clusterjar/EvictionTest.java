@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of keys and clients when they take more than {@code maxmemory} and {@code maxmemory-clients} allow. */
 @Tag("once")
+@Tag("slow")
 class EvictionTest {
     private static final int LIMIT_BYTES = 4_000_000;
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 /** A cluster without planted mistakes holds every invariant, whatever happens to it. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("once")
+@Tag("slow")
 class SoundClusterTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 

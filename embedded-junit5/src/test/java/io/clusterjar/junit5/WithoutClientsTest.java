@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** A user without any client library, or with one that lacks what it needs. */
+@Tag("slow")
 class WithoutClientsTest {
     @RedisCluster
     static class HandlesCase {

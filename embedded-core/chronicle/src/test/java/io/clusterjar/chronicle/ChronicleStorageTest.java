@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes whose values are mostly in maps, through all that becomes of nodes. */
+@Tag("slow")
 class ChronicleStorageTest {
     private static final int ENTRIES = 1500;
 
