@@ -84,6 +84,20 @@ public final class Await {
     }
 
     /**
+     * Waits for the master that the sentinels monitor under {@code name}.
+     *
+     * @throws ClusterjarException if the deployment has no sentinels
+     */
+    public MasterAwait masterNamed(String name) {
+        Objects.requireNonNull(name, "name");
+        if (!(deployment instanceof EmbeddedSentinel)) {
+            throw new ClusterjarException(
+                    "Cannot wait for the master named \"" + name + "\" without sentinels. Use masterOf(key).");
+        }
+        return new MasterAwait("master \"" + name + "\"", () -> deployment.masterOrNull(name));
+    }
+
+    /**
      * Waits for the master of {@code slot}, 0 to 16383.
      *
      * @throws ClusterjarException if the deployment has several masters and is not a cluster

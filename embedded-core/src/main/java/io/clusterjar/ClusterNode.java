@@ -68,12 +68,21 @@ public final class ClusterNode extends ServerNode {
     }
 
     /**
-     * The id of the history that {@link #replicationOffset} counts in: {@code master_replid}, 40 hexadecimal digits.
-     * Two nodes with the same id and offset hold the same data. A replica that is promoted begins a history of its own.
-     * Empty of a node that is down.
+     * Returns {@code master_replid}: 40 hexadecimal digits, or an empty string if the node is down. Two nodes with the
+     * same ID and {@linkplain #replicationOffset offset} hold the same data. A promoted replica gets a new ID.
      */
-    public String historyId() {
+    public String replicationId() {
         return deployment().look(member()::historyId);
+    }
+
+    /**
+     * Same as {@link #replicationId}.
+     *
+     * @deprecated Use {@link #replicationId}.
+     */
+    @Deprecated(since = "0.1.0")
+    public String historyId() {
+        return replicationId();
     }
 
     /** How many keys it holds, in all databases. */

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * compared, and started as often as wanted, each time on other ports unless they were chosen.
  *
  * <pre>{@code
- * DeploymentSpec spec = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).spec();
+ * DeploymentSpec spec = EmbeddedCluster.builder().masters(3).replicas(1).spec();
  * try (RedisDeployment first = spec.start(); RedisDeployment second = spec.start()) { ... }
  * }</pre>
  *

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * its network, its clock and its nodes' lives.
  *
  * <pre>{@code
- * try (var cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start()) {
+ * try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start()) {
  *     ClusterNode old = cluster.masterOf("cart:42");
  *     try (Fault cut = cluster.network().isolate(old)) {
  *         cluster.clock().advance(Duration.ofSeconds(20));

@@ -45,15 +45,25 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     }
 
     /**
-     * How many replicas each master has. 0 by default.
+     * Sets the number of replicas of each master. The default is 0.
      *
      * @param replicas 0 or more
      */
-    public EmbeddedClusterBuilder replicasPerMaster(int replicas) {
+    public EmbeddedClusterBuilder replicas(int replicas) {
         checkReplicas(replicas);
         replicasPerMaster = replicas;
         unformed = 0;
         return this;
+    }
+
+    /**
+     * Same as {@link #replicas}.
+     *
+     * @deprecated Use {@link #replicas}.
+     */
+    @Deprecated(since = "0.1.0")
+    public EmbeddedClusterBuilder replicasPerMaster(int replicas) {
+        return replicas(replicas);
     }
 
     /**

@@ -30,14 +30,24 @@ public final class EmbeddedRedis extends RedisDeployment {
     }
 
     /**
-     * The node that was started as the master: the first one, unless another had taken its place in the
-     * {@linkplain EmbeddedRedisBuilder#directory directory} that was opened.
+     * Returns the node that started as the master, even if its role has changed since. This is the first node, unless a
+     * reopened {@linkplain EmbeddedRedisBuilder#directory directory} records a failover.
      */
-    public ClusterNode master() {
+    public ClusterNode initialMaster() {
         return nodes().stream()
                 .filter(node -> node.member().beginsAsMaster())
                 .findFirst()
                 .orElseGet(() -> node(0));
+    }
+
+    /**
+     * Same as {@link #initialMaster}.
+     *
+     * @deprecated Use {@link #initialMaster}.
+     */
+    @Deprecated(since = "0.1.0")
+    public ClusterNode master() {
+        return initialMaster();
     }
 
     /** The port of the node that was started as the master. */

@@ -132,19 +132,29 @@ public final class EmbeddedSentinel extends RedisDeployment {
     }
 
     /**
-     * The master of that name: the node that the sentinels tell clients to ask, be it up or not. When they do not agree, it
-     * is what the newest configuration says.
+     * Returns the node that the sentinels report as the master with this name, whether or not it is running. If they
+     * disagree, the configuration with the highest epoch wins.
      *
-     * @throws IllegalArgumentException when no master has that name
-     * @throws IllegalStateException when no sentinel runs
+     * @throws IllegalArgumentException if no master has that name
+     * @throws IllegalStateException if no sentinel is running
      */
-    public ClusterNode masterOf(String name) {
+    public ClusterNode masterNamed(String name) {
         Objects.requireNonNull(name, "name");
         ClusterNode named = query(() -> namedOrNull(name));
         if (named == null) {
             throw new ClusterjarException("no sentinel tells who is master of " + name + "\n" + describe());
         }
         return named;
+    }
+
+    /**
+     * Same as {@link #masterNamed}.
+     *
+     * @deprecated Use {@link #masterNamed}.
+     */
+    @Deprecated(since = "0.1.0")
+    public ClusterNode masterOf(String name) {
+        return masterNamed(name);
     }
 
     /** Whom the running sentinels name, the one with the newest configuration first. */

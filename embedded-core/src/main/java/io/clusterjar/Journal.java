@@ -156,9 +156,21 @@ public final class Journal implements AutoCloseable {
                 .toList();
     }
 
-    /** How many entries are gone, for there was no room. */
-    public long forgotten() {
+    /**
+     * Returns the number of entries that were dropped because the journal was full.
+     */
+    public long droppedCount() {
         return log.forgotten();
+    }
+
+    /**
+     * Same as {@link #droppedCount}.
+     *
+     * @deprecated Use {@link #droppedCount}.
+     */
+    @Deprecated(since = "0.1.0")
+    public long forgotten() {
+        return droppedCount();
     }
 
     /** Whose nodes it tells of. */

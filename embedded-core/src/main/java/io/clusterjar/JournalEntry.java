@@ -88,11 +88,21 @@ public final class JournalEntry {
     }
 
     /**
-     * The words of the request, the command first. Secrets are replaced by {@code (redacted)}; of more than 128 words
-     * the first are kept, and of each word the first 1,024 bytes.
+     * Returns the command name followed by its arguments. Secrets are replaced by {@code (redacted)}. At most 128
+     * elements are kept, each truncated to 1,024 bytes.
      */
-    public List<String> words() {
+    public List<String> arguments() {
         return texts(exchange.words());
+    }
+
+    /**
+     * Same as {@link #arguments}.
+     *
+     * @deprecated Use {@link #arguments}.
+     */
+    @Deprecated(since = "0.1.0")
+    public List<String> words() {
+        return arguments();
     }
 
     /** The keys of the request, as far as {@link #words} would keep them. */

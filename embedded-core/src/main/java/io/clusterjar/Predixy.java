@@ -15,7 +15,7 @@ import java.util.function.Function;
  * A predixy (7.0): one address for clients that know nothing of a cluster, of sentinels or of replicas.
  *
  * <pre>{@code
- * try (var cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start()) {
+ * try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start()) {
  *     ProxyNode proxy = cluster.proxy(Predixy.config(Path.of("predixy.conf")).port(0));
  *     new Jedis(proxy.host(), proxy.port()).mget("a", "b");
  * }

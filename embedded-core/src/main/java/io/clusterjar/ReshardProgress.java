@@ -9,6 +9,22 @@ package io.clusterjar;
  * @since 0.1.0
  */
 public record ReshardProgress(int slots, int of, long keys) {
+    /** Returns the total number of slots to migrate. */
+    public int total() {
+        return of;
+    }
+
+    /**
+     * Same as {@link #total}.
+     *
+     * @deprecated Use {@link #total}.
+     */
+    @Deprecated(since = "0.1.0")
+    @Override
+    public int of() {
+        return of;
+    }
+
     /** In words: {@code 250 of 1000 slots, 37 keys}. */
     @Override
     public String toString() {

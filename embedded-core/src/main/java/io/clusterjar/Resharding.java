@@ -48,12 +48,12 @@ public final class Resharding implements Fault {
     }
 
     /**
-     * Moves them further.
+     * Continues the migration and holds it at a later step.
      *
      * @param next a later step than {@link #step()}
-     * @throws IllegalStateException when it is over, or a master concerned does not run
+     * @throws IllegalStateException if the migration has ended, or one of its masters is not running
      */
-    public void goOn(ReshardStep next) {
+    public void advanceTo(ReshardStep next) {
         Objects.requireNonNull(next, "next");
         ReshardStep now = step;
         if (!isActive()) {
@@ -69,6 +69,16 @@ public final class Resharding implements Fault {
             }
         }
         cluster.timeline().note(description());
+    }
+
+    /**
+     * Same as {@link #advanceTo}.
+     *
+     * @deprecated Use {@link #advanceTo}.
+     */
+    @Deprecated(since = "0.1.0")
+    public void goOn(ReshardStep next) {
+        advanceTo(next);
     }
 
     private void bring(ReshardStep to, ReshardStep last) {

@@ -2,7 +2,7 @@
  * A Redis Cluster in this JVM, on a network, a clock and a fate that a test owns.
  *
  * <pre>{@code
- * try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+ * try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
  *         RedisClusterClient jedis = RedisClusterClient.create(HostAndPort.from(cluster.addresses().get(0)))) {
  *     jedis.set("cart:42", "book");
  *     cluster.await().replicated();

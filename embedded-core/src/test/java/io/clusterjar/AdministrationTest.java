@@ -38,7 +38,7 @@ class AdministrationTest {
         }
 
         EmbeddedClusterBuilder cluster() {
-            return settings.apply(EmbeddedCluster.builder().replicasPerMaster(1));
+            return settings.apply(EmbeddedCluster.builder().replicas(1));
         }
     }
 
@@ -84,7 +84,7 @@ class AdministrationTest {
 
             try (Resharding held = cluster.reshard("a").to(source, ReshardStep.values()[0])) {
                 for (ReshardStep step : List.of(ReshardStep.values()).subList(1, ReshardStep.values().length)) {
-                    held.goOn(step);
+                    held.advanceTo(step);
                 }
             }
             assertOnlyShardWithKeys(cluster, source);

@@ -169,13 +169,15 @@ class AofCrashTest {
     /** Looks at what is there, in this JVM; the number of the next write. */
     private long check(String fsync, Deque<Acknowledged> acknowledged, String where) {
         try (EmbeddedRedis redis = start(directory, fsync)) {
-            Collection<?> list = (Collection<?>) redis.master().execute("LRANGE", "list", "0", "-1");
+            Collection<?> list = (Collection<?>) redis.initialMaster().execute("LRANGE", "list", "0", "-1");
             long number = 0;
             for (Object element : list) {
                 assertThat(element).as(where).isEqualTo(Long.toString(number++));
             }
             if (number > 0) {
-                assertThat(redis.master().execute("GET", "count")).as(where).isEqualTo(Long.toString(number));
+                assertThat(redis.initialMaster().execute("GET", "count"))
+                        .as(where)
+                        .isEqualTo(Long.toString(number));
             }
             long lastMs = acknowledged.getLast().atMs; // it was killed after that
             for (Acknowledged one : acknowledged) {
@@ -187,7 +189,7 @@ class AofCrashTest {
             if (number < MAX_KEPT) {
                 return number;
             }
-            redis.master().execute("FLUSHALL");
+            redis.initialMaster().execute("FLUSHALL");
             return 0;
         }
     }

@@ -42,7 +42,7 @@ class AppendOnlyFileTest {
     void shouldHaveEveryChangeWhenItsProcessWasKilled(String fsync) {
         try (EmbeddedRedis redis = logging(fsync).startStepped(SEED);
                 LocalClient client = redis.client()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             client.execute("SET", "k", "v");
             client.execute("RPUSH", "list", "a", "b");
             client.execute("MULTI");
@@ -62,7 +62,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldHaveWhatAScriptWantsLogged() {
         try (EmbeddedRedis redis = logging("always").startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute(
                     "EVAL",
                     "redis.set_repl(redis.REPL_AOF) redis.call('set', 'a', 1) redis.set_repl(redis.REPL_REPLICA) "
@@ -79,7 +79,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldNotHaveWhatOnlyReplicasAreTold() {
         try (EmbeddedRedis redis = logging("always").replicas(1).startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "v");
             String before = info(node, "aof_current_size");
             node.execute("PUBLISH", "channel", "message");
@@ -94,7 +94,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldHaveWhatWasAnsweredWhenPowerWasLostAndFsyncIsAlways() {
         try (EmbeddedRedis redis = logging("always").startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             try (LocalClient client = node.client()) {
                 client.execute("SET", "first", "1");
             }
@@ -108,7 +108,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldLoseASecondAtMostWhenPowerWasLostAndFsyncIsEverySecond() {
         try (EmbeddedRedis redis = logging("everysec").startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "synced", "1");
             redis.clock().advance(Duration.ofMillis(10));
             node.execute("SET", "old", "1");
@@ -125,7 +125,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldMakeLastWhatAKilledProcessHasLeftToTheOperatingSystem() {
         try (EmbeddedRedis redis = logging("everysec").startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "first", "1");
             redis.clock().advance(Duration.ofMillis(10));
             node.execute("SET", "second", "1");
@@ -142,7 +142,7 @@ class AppendOnlyFileTest {
     void shouldComeBackWholeWhenADeploymentOpensItsDirectoryAgain(@TempDir Path directory) {
         EmbeddedClusterBuilder builder = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .config("appendonly", "yes")
                 .config("appendfsync", "always")
                 .directory(directory);
@@ -162,14 +162,14 @@ class AppendOnlyFileTest {
     void shouldLogWhatItsMasterSaysWhenItIsAReplica() {
         try (EmbeddedRedis redis = logging("always").replicas(1).startStepped(SEED)) {
             ClusterNode replica = redis.node("node-2");
-            redis.master().execute("SET", "k", "v");
-            redis.master().execute("SELECT", "0");
+            redis.initialMaster().execute("SET", "k", "v");
+            redis.initialMaster().execute("SELECT", "0");
             redis.await().replicated();
             redis.clock().advance(Duration.ofSeconds(2));
-            redis.master().execute("INCR", "n");
+            redis.initialMaster().execute("INCR", "n");
             redis.await().replicated();
             assertThat(info(replica, "aof_rewrite_in_progress")).isEqualTo("0");
-            redis.master().crash();
+            redis.initialMaster().crash();
             replica.crash();
             replica.restart();
             assertThat(replica.execute("MGET", "k", "n")).isEqualTo(List.of("v", "1"));
@@ -179,7 +179,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldBeginToLogAndEndWhenItIsTold() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "before", "1");
             assertThat(node.execute("CONFIG", "SET", "appendonly", "yes")).isEqualTo("OK");
             node.execute("SET", "during", "1");
@@ -206,7 +206,7 @@ class AppendOnlyFileTest {
     void shouldHaveEverythingWhenItIsStoppedBeforeItsLogHasBegun(String preamble) {
         try (EmbeddedRedis redis =
                 logging("everysec").config("aof-use-rdb-preamble", preamble).startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "old");
             node.execute("CONFIG", "SET", "appendonly", "no");
             node.execute("SET", "k", "new");
@@ -227,7 +227,7 @@ class AppendOnlyFileTest {
                         .config("auto-aof-rewrite-min-size", "20000")
                         .startStepped(SEED);
                 LocalClient client = redis.client()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             for (int i = 0; i < 100; i++) {
                 node.execute("INCR", "n");
             }
@@ -255,7 +255,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldTakeNoWritesWhileTheDiskIsFull() {
         try (EmbeddedRedis redis = logging("everysec").startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "v");
             try (Fault full = node.disk().full()) {
                 assertThat(full.isActive()).isTrue();
@@ -282,7 +282,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldTakeNoWritesWhileFsyncFails() {
         try (EmbeddedRedis redis = logging("everysec").startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             try (Fault failing = node.disk().failFsync()) {
                 assertThat(failing.isActive()).isTrue();
                 node.execute("SET", "k", "v");
@@ -300,7 +300,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldEndWhenItCannotKeepWhatItPromisesAlways() {
         try (EmbeddedRedis redis = logging("always").startStepped(SEED)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "v");
             node.disk().full();
             assertThatThrownBy(() -> node.execute("SET", "k", "lost")).hasMessageContaining("No space left on device");
@@ -317,8 +317,8 @@ class AppendOnlyFileTest {
     @Test
     void shouldAnswerOnceTheDiskHasIt() {
         try (EmbeddedRedis redis = logging("always").startStepped(SEED);
-                LocalClient client = redis.master().client()) {
-            redis.master().disk().slow(Duration.ofSeconds(3));
+                LocalClient client = redis.initialMaster().client()) {
+            redis.initialMaster().disk().slow(Duration.ofSeconds(3));
             long beganMs = redis.clock().now().toEpochMilli();
             client.execute("SET", "k", "v");
             assertThat(redis.clock().now().toEpochMilli() - beganMs).isBetween(3000L, 3100L);
@@ -330,7 +330,7 @@ class AppendOnlyFileTest {
     void shouldHoldUpNoOtherNodeWhenItIsAskedFromInside(@TempDir Path directory) {
         try (EmbeddedRedis redis =
                 logging("always").replicas(1).directory(directory).start()) {
-            ClusterNode slow = redis.master();
+            ClusterNode slow = redis.initialMaster();
             ClusterNode other = redis.node("node-2");
             slow.disk().slow(Duration.ofMillis(300));
             redis.clock().freeze();
@@ -349,7 +349,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldTellWhoAsksFromInsideWhenItIsKilledBeforeItsWordLasts(@TempDir Path directory) {
         try (EmbeddedRedis redis = logging("always").directory(directory).start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.disk().slow(Duration.ofSeconds(30));
             CompletableFuture<Object> told = CompletableFuture.supplyAsync(() -> node.execute("SET", "k", "v"));
             redis.await().until("it is written", () -> node.keyCount() == 1);
@@ -361,7 +361,7 @@ class AppendOnlyFileTest {
     @Test
     void shouldWaitForLogs() {
         try (EmbeddedRedis redis = logging("everysec").replicas(1).startStepped(SEED);
-                LocalClient client = redis.master().client()) {
+                LocalClient client = redis.initialMaster().client()) {
             redis.clock().advance(Duration.ofSeconds(3));
             client.execute("SET", "k", "v");
             assertThat(client.execute("WAITAOF", "1", "1", "5000")).isEqualTo(List.of(1L, 1L));
@@ -376,7 +376,8 @@ class AppendOnlyFileTest {
     @Test
     void shouldGoOnWithWhatWasSentBehindAWaitForTheLog() throws IOException {
         try (EmbeddedRedis redis = logging("always").start();
-                Socket socket = new Socket(redis.master().host(), redis.master().port());
+                Socket socket = new Socket(
+                        redis.initialMaster().host(), redis.initialMaster().port());
                 RespClient client = new RespClient(socket)) {
             redis.clock().freeze();
             String requests = "SET k v\r\nWAITAOF 1 0 0\r\nGET k\r\n";
@@ -390,23 +391,23 @@ class AppendOnlyFileTest {
     @Test
     void shouldForgetTheLogWhenItBeginsAnew() {
         try (EmbeddedRedis redis = logging("always").startStepped(SEED)) {
-            redis.master().execute("SET", "k", "v");
+            redis.initialMaster().execute("SET", "k", "v");
             redis.reset();
-            redis.master().execute("SET", "k2", "v");
-            redis.master().crash();
-            redis.master().restart();
-            assertThat(redis.master().execute("KEYS", "*")).isEqualTo(List.of("k2"));
-            redis.master().restartWithoutData();
-            assertThat(redis.master().execute("DBSIZE")).isEqualTo(0L);
+            redis.initialMaster().execute("SET", "k2", "v");
+            redis.initialMaster().crash();
+            redis.initialMaster().restart();
+            assertThat(redis.initialMaster().execute("KEYS", "*")).isEqualTo(List.of("k2"));
+            redis.initialMaster().restartWithoutData();
+            assertThat(redis.initialMaster().execute("DBSIZE")).isEqualTo(0L);
         }
     }
 
     @Test
     void shouldHaveTheFilesOfRedisInItsDirectory(@TempDir Path directory) throws Exception {
         try (EmbeddedRedis redis = logging("always").directory(directory).start()) {
-            redis.master().execute("SET", "k", "v");
-            redis.master().execute("BGREWRITEAOF");
-            redis.await().until("the log is rewritten", () -> info(redis.master(), "aof_rewrite_in_progress")
+            redis.initialMaster().execute("SET", "k", "v");
+            redis.initialMaster().execute("BGREWRITEAOF");
+            redis.await().until("the log is rewritten", () -> info(redis.initialMaster(), "aof_rewrite_in_progress")
                     .equals("0"));
         }
         Path folder = directory.resolve("node-1").resolve("appendonlydir");

@@ -156,7 +156,7 @@ class AwaitTest {
     @Test
     void shouldAnswerOfOneMomentWhenSeveralThingsAreAsked() {
         assertThat(redis.<Boolean>atOneMoment(
-                        () -> redis.master().isMaster() && !redis.node(1).isMaster()))
+                        () -> redis.initialMaster().isMaster() && !redis.node(1).isMaster()))
                 .isTrue();
     }
 }

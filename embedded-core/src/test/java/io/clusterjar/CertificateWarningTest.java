@@ -51,7 +51,7 @@ class CertificateWarningTest {
     void shouldWarnOnceWhenPeersTrustAnUnrelatedCa() {
         for (DeploymentBuilder<?> builder : List.of(
                 EmbeddedRedis.builder().replicas(2),
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(0),
+                EmbeddedCluster.builder().masters(3).replicas(0),
                 EmbeddedSentinel.builder().replicas(0))) {
             assertThat(warningsAtStart(builder, other))
                     .singleElement()

@@ -36,7 +36,7 @@ class ClusterOpenedAgainTest {
     private EmbeddedClusterBuilder builder(int masters, int replicas) {
         return EmbeddedCluster.builder()
                 .masters(masters)
-                .replicasPerMaster(replicas)
+                .replicas(replicas)
                 .nodeTimeout(Duration.ofSeconds(2))
                 .config("save", "3600 1")
                 .directory(directory);

@@ -21,7 +21,7 @@ class ColdStartTest {
         /** With {@code tls} as its argument, by TLS. */
         public static void main(String[] args) throws IOException {
             boolean tls = args.length > 0;
-            EmbeddedClusterBuilder builder = EmbeddedCluster.builder().replicasPerMaster(1);
+            EmbeddedClusterBuilder builder = EmbeddedCluster.builder().replicas(1);
             try (EmbeddedCluster cluster = tls ? builder.tls().start() : builder.start()) {
                 int port = cluster.node(0).port();
                 Socket socket = tls

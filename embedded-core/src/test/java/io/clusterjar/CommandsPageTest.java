@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/commands.md} tells of every command of Redis 7.2 whether it is there, and where it differs. */
+/** {@code docs/reference/commands.md} tells of every command of Redis 7.2 whether it is there, and where it differs. */
 class CommandsPageTest {
     private static final String DRAWS = "a count below -16777216 is out of range";
     private static final Map<String, String> DIFFERENCES = new TreeMap<>(Map.ofEntries(
@@ -89,7 +89,7 @@ class CommandsPageTest {
         page.append("\n" + (CommandRows.all().size() - missing.size()) + " of "
                 + CommandRows.all().size()
                 + " commands and subcommands are there.\n\n## \\* Where they differ\n\n| command | how |\n|---|---|\n");
-        Page.check("commands.md", page.append(differences).toString());
+        Page.check("reference/commands.md", page.append(differences).toString());
     }
 
     private static String shown(Row row) {

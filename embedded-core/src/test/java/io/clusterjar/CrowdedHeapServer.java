@@ -82,7 +82,7 @@ final class CrowdedHeapServer {
     /** What becomes of a cluster that gossips while all memory is taken, so many times. */
     private static String outlive(int times) {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start()) {
+                EmbeddedCluster.builder().masters(3).replicas(1).start()) {
             exhaust(times);
             return cluster.nodes().stream().map(ClusterNode::state).toList().toString();
         }

@@ -31,11 +31,8 @@ class CyclesTest {
         long settledBytes = 0;
         Set<String> threadsBefore = threads();
         int[] ports;
-        try (var cluster = EmbeddedCluster.builder()
-                .masters(3)
-                .replicasPerMaster(1)
-                .name("cycles")
-                .start()) {
+        try (var cluster =
+                EmbeddedCluster.builder().masters(3).replicas(1).name("cycles").start()) {
             ports = cluster.nodes().stream().mapToInt(ClusterNode::port).toArray();
             int threadsOfCluster = threads().size();
             for (int i = 0; i < CYCLES; i++) {

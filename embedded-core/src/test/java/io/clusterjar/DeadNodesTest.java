@@ -36,10 +36,8 @@ class DeadNodesTest {
     @ParameterizedTest
     @MethodSource("deaths")
     void shouldLetItsMemoryGoWhenItDies(Consumer<ClusterNode> death) throws IOException {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(2)
-                        .replicasPerMaster(1)
-                        .start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(2).replicas(1).start();
                 LocalClient inside = cluster.client()) {
             ClusterNode node = cluster.masterOf("key");
             try (RespClient outside = new RespClient(new Socket(InetAddress.getLoopbackAddress(), node.port()))) {
@@ -60,7 +58,7 @@ class DeadNodesTest {
     void shouldHoldUpNobodyWhileItLoadsWhatItHad(boolean withAllOthers) throws InterruptedException {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().config("rdbcompression", "no").start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             for (int i = 0; i < 100; i++) {
                 node.execute("SET", "k" + i, "value ".repeat(100_000));
             }
@@ -98,10 +96,8 @@ class DeadNodesTest {
     void shouldLeaveNothingBehindWhenItIsRestartedOften() throws IOException {
         List<WeakReference<Object>> lives = new ArrayList<>();
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).start();
-                EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(2)
-                        .replicasPerMaster(1)
-                        .start()) {
+                EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(2).replicas(1).start()) {
             for (ClusterNode node : List.of(redis.node(0), redis.node(1), cluster.node(0), cluster.node(3))) {
                 for (int i = 0; i < LIVES; i++) {
                     lives.add(lifeOf(node));

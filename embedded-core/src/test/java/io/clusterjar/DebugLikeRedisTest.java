@@ -92,7 +92,7 @@ class DebugLikeRedisTest {
     @Test
     void shouldLosePacketsAndLinksOfTheBusWhenTold() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             ClusterNode voter = cluster.node(1);
             assertThat(voter.execute(
                             "DEBUG",

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Verifies the effect of {@code DEBUG} subcommands and parameters that change how a node behaves later. */
 class DebugSwitchesTest {
     private final EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
-    private final ClusterNode node = redis.master();
+    private final ClusterNode node = redis.initialMaster();
 
     @AfterEach
     void close() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a builder was told, as a value. */
 class DeploymentSpecTest {
     private static EmbeddedClusterBuilder sixNodes() {
-        return EmbeddedCluster.builder().masters(3).replicasPerMaster(1).nodeTimeout(Duration.ofSeconds(2));
+        return EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(2));
     }
 
     @Test
@@ -60,8 +60,7 @@ class DeploymentSpecTest {
         DeploymentSpec spec = sixNodes().port(7000).name("mine").spec();
 
         assertThat(spec.resized(1, 2))
-                .isEqualTo(
-                        sixNodes().masters(1).replicasPerMaster(2).name("mine").spec());
+                .isEqualTo(sixNodes().masters(1).replicas(2).name("mine").spec());
         assertThat(EmbeddedCluster.builder()
                         .masters(1)
                         .config("cluster-port", "17000")
@@ -100,7 +99,7 @@ class DeploymentSpecTest {
             Fault cut = redis.network().isolate(redis.node(1));
             client.set("a", "2");
             redis.clock().advance(Duration.ofMinutes(2));
-            assertThat(redis.node(1).isLinkedTo(redis.master())).isFalse();
+            assertThat(redis.node(1).isLinkedTo(redis.initialMaster())).isFalse();
             cut.close();
             redis.await().replicated();
             assertThat(redis.node(1).execute("GET", "a")).isEqualTo("2");

@@ -3,7 +3,7 @@ package io.clusterjar;
 /** A cluster of ours, over TCP. */
 final class EmbeddedTarget extends ErrorTarget {
     private final EmbeddedCluster cluster =
-            EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+            EmbeddedCluster.builder().masters(3).replicas(1).start();
 
     @Override
     int port(int node) {

@@ -21,7 +21,7 @@ class ExecuteTest {
     @Test
     void shouldWriteOnlyWhereAClientMayWhenThereIsACluster() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start()) {
+                EmbeddedCluster.builder().masters(3).replicas(1).start()) {
             ClusterNode master = cluster.masterOf("key");
             ClusterNode replica = cluster.replicasOf(master).get(0);
             ClusterNode other = cluster.masters().stream()
@@ -44,7 +44,7 @@ class ExecuteTest {
     @Test
     void shouldAnswerLikeRedisWhenARequestIsWrong() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             refuses(node, "ERR unknown command 'NONSENSE', with args beginning with: 'a' ", "NONSENSE", "a");
             refuses(node, "ERR wrong number of arguments for 'get' command", "GET");
             assertThatThrownBy(node::execute).isInstanceOf(IllegalArgumentException.class);
@@ -54,7 +54,7 @@ class ExecuteTest {
     @Test
     void shouldAnswerAtOnceWhenAClientWouldWait() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             assertThat(node.execute("BLPOP", "queue", "0")).isNull();
             assertThat(node.execute("WAIT", "1", "0")).isEqualTo(0L);
             node.execute("CLIENT", "PAUSE", "100000", "ALL");
@@ -68,7 +68,7 @@ class ExecuteTest {
     @Test
     void shouldRefuseWhatHoldsForLaterCommandsAndForgetTheRest() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             for (String[] words : List.of(
                     new String[] {"MULTI"},
                     new String[] {"WATCH", "k"},
@@ -90,7 +90,7 @@ class ExecuteTest {
                 .password("secret")
                 .config("enable-debug-command", "no")
                 .start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             assertThat(node.execute("SET", "k", "v")).isEqualTo("OK");
             assertThat(String.valueOf(node.execute("DEBUG", "DIGEST"))).hasSize(40);
         }

@@ -23,7 +23,7 @@ class ExternalServersTest {
     static void start() {
         running = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .engine(NodeEngine.EMBEDDED)
                 .start();
     }
@@ -41,7 +41,7 @@ class ExternalServersTest {
     private static EmbeddedClusterBuilder external() {
         return EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .external(running.node(4).address());
     }
 
@@ -258,14 +258,15 @@ class ExternalServersTest {
                         .external("127.0.0.1:" + replica.port())
                         .externalData(ExternalData.FLUSH)
                         .start()) {
-            assertThat(redis.master().port()).isEqualTo(master.port());
-            assertThat(parameter(redis.master(), "notify-keyspace-events")).isEqualTo("AKE");
-            assertThat(parameter(redis.master(), "maxmemory")).isEqualTo("1073741824");
-            assertThat(redis.master().execute("SET", "k", "v")).isEqualTo("OK");
+            assertThat(redis.initialMaster().port()).isEqualTo(master.port());
+            assertThat(parameter(redis.initialMaster(), "notify-keyspace-events"))
+                    .isEqualTo("AKE");
+            assertThat(parameter(redis.initialMaster(), "maxmemory")).isEqualTo("1073741824");
+            assertThat(redis.initialMaster().execute("SET", "k", "v")).isEqualTo("OK");
             redis.await().replicated();
             assertThat(redis.replicas().get(0).execute("GET", "k")).isEqualTo("v");
             redis.reset();
-            assertThat(redis.master().keyCount()).isZero();
+            assertThat(redis.initialMaster().keyCount()).isZero();
         }
     }
 

@@ -46,7 +46,7 @@ class FaultsOverTcpTest {
 
     @BeforeEach
     void start() {
-        cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
         client = RedisClusterClient.builder()
                 .nodes(Set.of(
                         new HostAndPort(cluster.node(0).host(), cluster.node(0).port())))
@@ -343,7 +343,7 @@ class FaultsOverTcpTest {
     void shouldGiveAReplicaToAMasterThatLostItsOnlyOne() {
         cluster.close();
         client.close();
-        cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(2).start();
+        cluster = EmbeddedCluster.builder().masters(3).replicas(2).start();
         client = RedisClusterClient.create(
                 Set.of(new HostAndPort(cluster.node(0).host(), cluster.node(0).port())));
         ClusterNode orphan = cluster.node(0);

@@ -92,7 +92,7 @@ class FilesOfRealServersTest {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().replicas(1).directory(directory).start()) {
             redis.await().replicated();
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             ClusterNode replica = redis.nodes().get(1);
             replica.execute("SAVE");
             master.execute("DEBUG", "RELOAD");
@@ -111,8 +111,8 @@ class FilesOfRealServersTest {
     void shouldKeepFunctionsAloneWhenAllKeysAreFlushed() throws IOException {
         String functions = fill().replaceAll("(?s)\\+[0-9a-f]{40}.*", "");
         try (EmbeddedRedis redis = EmbeddedRedis.builder().directory(directory).start()) {
-            redis.master().execute("FLUSHALL");
-            redis.master().execute("SAVE");
+            redis.initialMaster().execute("FLUSHALL");
+            redis.initialMaster().execute("SAVE");
         }
         assertThat(loadedByARealServer(1)).isEqualTo(functions + "+" + "0".repeat(40) + "\r\n");
     }

@@ -56,7 +56,7 @@ class FlawsTest {
         Simulation simulation(@Nullable Flaw flaw) {
             EmbeddedClusterBuilder spec = EmbeddedCluster.builder()
                     .masters(masters)
-                    .replicasPerMaster(replicas)
+                    .replicas(replicas)
                     .nodeTimeout(NODE_TIMEOUT);
             List<Invariant> invariants = new ArrayList<>(Invariants.all());
             invariants.add(Invariants.lostWritesAreExcused(new LossContract(

@@ -55,7 +55,7 @@ class FrontBesideItselfTest {
     private void play(String name, int eventLoops, SplittableRandom random) {
         EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(2)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .eventLoops(eventLoops)
                 .start();
         List<Thread> threads = new ArrayList<>();

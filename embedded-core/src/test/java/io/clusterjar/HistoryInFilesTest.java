@@ -21,7 +21,7 @@ class HistoryInFilesTest {
     private void start(String appendOnly) {
         cluster = EmbeddedCluster.builder()
                 .masters(1)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(Duration.ofSeconds(60))
                 .config("appendonly", appendOnly)
                 .config("save", "3600 1")

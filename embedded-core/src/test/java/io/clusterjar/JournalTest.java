@@ -28,7 +28,7 @@ class JournalTest {
     private static final String KEY = "cart:42";
 
     private final EmbeddedCluster cluster =
-            EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+            EmbeddedCluster.builder().masters(3).replicas(1).start();
     private final ClusterNode master = cluster.masterOf(KEY);
 
     @AfterEach
@@ -60,7 +60,7 @@ class JournalTest {
             assertThat(get.node()).isSameAs(master);
             assertThat(get.clientName()).isEqualTo("shop");
             assertThat(get.library()).contains("jedis");
-            assertThat(get.words()).containsExactly("GET", KEY);
+            assertThat(get.arguments()).containsExactly("GET", KEY);
             assertThat(get.keys()).containsExactly(KEY);
             assertThat(get.slot()).hasValue(EmbeddedCluster.slotOf(KEY));
             assertThat(get.replyKind()).isEqualTo(ReplyKind.STRING);
@@ -87,7 +87,7 @@ class JournalTest {
             cluster.await().until("it waits", () -> !journal.waiting().isEmpty());
 
             JournalEntry waiting = journal.waiting().get(0);
-            assertThat(waiting.words()).containsExactly("BLPOP", KEY, "0");
+            assertThat(waiting.arguments()).containsExactly("BLPOP", KEY, "0");
             assertThat(waiting.isWaiting()).isTrue();
             assertThat(journal.waiting()).containsExactly(waiting);
             assertThat(waiting.replyKind()).isEqualTo(ReplyKind.NONE);
@@ -320,7 +320,7 @@ class JournalTest {
     private static long hashOfARun(boolean journal) {
         try (EmbeddedCluster stepped = EmbeddedCluster.builder()
                         .masters(3)
-                        .replicasPerMaster(1)
+                        .replicas(1)
                         .journal(journal)
                         .startStepped(5);
                 LocalClient client = stepped.client()) {

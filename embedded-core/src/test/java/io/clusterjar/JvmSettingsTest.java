@@ -47,7 +47,7 @@ class JvmSettingsTest {
                     .name("a/b")
                     .engine(NodeEngine.PROCESS)
                     .start()) {
-                System.out.println(redis.master().execute("PING"));
+                System.out.println(redis.initialMaster().execute("PING"));
             }
         }
     }
@@ -60,7 +60,7 @@ class JvmSettingsTest {
                     .config("latency-monitor-threshold", "1")
                     .config("slowlog-log-slower-than", "-1")
                     .start()) {
-                ClusterNode node = redis.master();
+                ClusterNode node = redis.initialMaster();
                 node.execute("EVAL", "for i = 1, 3000000 do end", "0");
                 System.out.println(node.execute("LATENCY", "DOCTOR"));
             }

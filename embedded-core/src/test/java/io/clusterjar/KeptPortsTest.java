@@ -37,14 +37,14 @@ class KeptPortsTest {
         int port;
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             port = redis.port();
-            end.act.accept(redis.master());
+            end.act.accept(redis.initialMaster());
             assertThatThrownBy(() -> bind(port).close()).isInstanceOf(BindException.class);
             assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
                     .isInstanceOf(ConnectException.class);
-            redis.master().restart();
+            redis.initialMaster().restart();
             assertThat(redis.port()).isEqualTo(port);
             new Socket(InetAddress.getLoopbackAddress(), port).close();
-            end.act.accept(redis.master());
+            end.act.accept(redis.initialMaster());
         }
         bind(port).close();
     }

@@ -42,7 +42,7 @@ class KeyLoadDelayTest {
     @CsvSource({"no, SAVE", "yes, PING", "yes, BGREWRITEAOF"})
     void shouldReplyLoadingWhenRestarted(String appendOnly, String command) {
         try (EmbeddedRedis redis = builder().config("appendonly", appendOnly).startStepped(1)) {
-            ClusterNode node = populate(redis.master());
+            ClusterNode node = populate(redis.initialMaster());
             node.execute(command);
             redis.clock().advance(Duration.ofSeconds(1));
 
@@ -57,7 +57,7 @@ class KeyLoadDelayTest {
     @Test
     void shouldReplyLoadingWhenReplicaResynchronizes() {
         try (EmbeddedRedis redis = builder().replicas(1).startStepped(1)) {
-            populate(redis.master());
+            populate(redis.initialMaster());
             ClusterNode replica = redis.node(1);
 
             replica.restartWithoutData();
@@ -87,7 +87,7 @@ class KeyLoadDelayTest {
     @Test
     void shouldFinishLoadWhenDelayIsRemoved() {
         try (EmbeddedRedis redis = builder().startStepped(1)) {
-            ClusterNode node = populate(redis.master());
+            ClusterNode node = populate(redis.initialMaster());
             node.restart();
 
             node.execute("CONFIG", "SET", "key-load-delay", "0");
@@ -100,7 +100,7 @@ class KeyLoadDelayTest {
     @Test
     void shouldKeepDataWhenStoppedOrPausedWhileLoading() {
         try (EmbeddedRedis redis = builder().startStepped(1)) {
-            ClusterNode node = populate(redis.master());
+            ClusterNode node = populate(redis.initialMaster());
             node.restart();
             node.restart();
             Fault pause = node.pause();
@@ -117,12 +117,12 @@ class KeyLoadDelayTest {
     @Test
     void shouldServeAtOnceWhenResetWhileLoading() {
         try (EmbeddedRedis redis = builder().startStepped(1)) {
-            populate(redis.master()).restart();
+            populate(redis.initialMaster()).restart();
 
             redis.reset();
             redis.clock().advance(Duration.ofSeconds(1));
 
-            assertThat(redis.master().execute("DBSIZE")).isEqualTo(0L);
+            assertThat(redis.initialMaster().execute("DBSIZE")).isEqualTo(0L);
         }
     }
 
@@ -144,7 +144,7 @@ class KeyLoadDelayTest {
     @Test
     void shouldWaitInRestartUnlessClockIsFrozen() {
         try (EmbeddedRedis redis = builder().config("key-load-delay", "500").start()) {
-            ClusterNode node = populate(redis.master());
+            ClusterNode node = populate(redis.initialMaster());
             node.restart();
             assertThat(node.execute("DBSIZE")).isEqualTo((long) KEYS);
 
@@ -159,7 +159,7 @@ class KeyLoadDelayTest {
     @Test
     void shouldSleepWhenDebugReloads() {
         try (EmbeddedRedis redis = builder().startStepped(1)) {
-            ClusterNode node = populate(redis.master());
+            ClusterNode node = populate(redis.initialMaster());
 
             node.execute("DEBUG", "RELOAD");
 

@@ -28,9 +28,9 @@ class LinkAccessTest {
 
     private static void assertFailsOverBeforeAndAfterReset(EmbeddedSentinelBuilder builder) {
         try (EmbeddedSentinel redis = builder.startStepped(1)) {
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
             for (int round = 0; round < 2; round++) {
-                assertThat(redis.masterOf("mymaster")).isSameAs(old);
+                assertThat(redis.masterNamed("mymaster")).isSameAs(old);
                 old.crash();
                 assertThat(redis.await().masterOf("mymaster").isNot(old).isMaster())
                         .isTrue();
@@ -129,7 +129,7 @@ class LinkAccessTest {
     void shouldNameTheReplyWhenMastersRejectReplicas(String name, String value, String reply) {
         for (DeploymentBuilder<?> builder : List.of(
                 EmbeddedRedis.builder().replicas(1),
-                EmbeddedCluster.builder().replicasPerMaster(1),
+                EmbeddedCluster.builder().replicas(1),
                 EmbeddedSentinel.builder())) {
             builder.config("masteruser", "copier").config("masterauth", "one").config(name, value);
             if (!name.equals("user")) {
@@ -148,12 +148,10 @@ class LinkAccessTest {
                 Map.of("user", "copier on >one +ping +sync +replconf", "masteruser", "copier", "masterauth", "one");
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().replicas(1).config(syncOnly).startStepped(1)) {
-            assertThat(redis.node(1).isLinkedTo(redis.master())).isTrue();
+            assertThat(redis.node(1).isLinkedTo(redis.initialMaster())).isTrue();
         }
-        assertThatThrownBy(() -> EmbeddedCluster.builder()
-                        .replicasPerMaster(1)
-                        .config(syncOnly)
-                        .startStepped(1))
+        assertThatThrownBy(() ->
+                        EmbeddedCluster.builder().replicas(1).config(syncOnly).startStepped(1))
                 .hasMessageContainingAll("NOPERM", "'psync'");
     }
 

@@ -53,10 +53,8 @@ class LocalClientTest {
 
     @Test
     void shouldGoOnWithTheNewMasterWhenTheOldOneCrashed() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(1)
-                        .start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(3).replicas(1).start();
                 LocalClient client = cluster.client()) {
             client.set("cart:42", "book");
             cluster.await().replicated();
@@ -99,7 +97,7 @@ class LocalClientTest {
             assertThatThrownBy(() -> client.get("k"))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessage("this client is closed");
-            assertThat(redis.master().execute("CLIENT", "LIST")).isEqualTo("");
+            assertThat(redis.initialMaster().execute("CLIENT", "LIST")).isEqualTo("");
         }
     }
 
@@ -111,7 +109,7 @@ class LocalClientTest {
             CompletableFuture<Object> popped =
                     CompletableFuture.supplyAsync(() -> client.execute("BLPOP", "queue", "0"));
             redis.await().until("a client is blocked", () -> String.valueOf(
-                            redis.master().execute("INFO", "clients"))
+                            redis.initialMaster().execute("INFO", "clients"))
                     .contains("blocked_clients:1"));
             other.execute("RPUSH", "queue", "job");
             assertThat(popped.join()).isEqualTo(List.of("queue", "job"));
@@ -123,7 +121,7 @@ class LocalClientTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
                 LocalClient client = redis.client()) {
             client.set("a", "b");
-            try (Fault paused = redis.master().pause()) {
+            try (Fault paused = redis.initialMaster().pause()) {
                 assertThat(paused.isActive()).isTrue();
                 assertThatThrownBy(() -> client.get("a"))
                         .isInstanceOf(IllegalStateException.class)
@@ -159,10 +157,8 @@ class LocalClientTest {
 
     @Test
     void shouldAskAMasterWhenTheCommandHasNoKey() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(1)
-                        .replicasPerMaster(1)
-                        .start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(1).replicas(1).start();
                 LocalClient client = cluster.client()) {
             client.set("a", "1");
             cluster.await().replicated();
@@ -176,8 +172,7 @@ class LocalClientTest {
 
     @Test
     void shouldFindTheNewMasterWhenTheOldOneIsCutOffFromIt() {
-        try (EmbeddedCluster cluster =
-                        EmbeddedCluster.builder().replicasPerMaster(1).start();
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().replicas(1).start();
                 LocalClient client = cluster.client()) {
             client.set("a", "1");
             cluster.await().replicated();
@@ -215,7 +210,7 @@ class LocalClientTest {
     void shouldWaitForReplicasOnlyWhereItHasWritten(String line) {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                         .masters(3)
-                        .replicasPerMaster(1)
+                        .replicas(1)
                         .config("appendonly", "yes")
                         .start();
                 LocalClient many = cluster.client();
@@ -259,7 +254,7 @@ class LocalClientTest {
                 LocalClient client = redis.client()) {
             client.execute("MULTI");
             client.execute("SET", "a", "1");
-            redis.master().restart();
+            redis.initialMaster().restart();
 
             assertThatThrownBy(() -> client.execute("SET", "b", "2"))
                     .isInstanceOf(IllegalStateException.class)
@@ -286,16 +281,16 @@ class LocalClientTest {
             String itself = "name=shop .* db=5 .* user=alice .* resp=3 lib-name=till ";
             assertThat(info(client)).containsPattern(itself);
 
-            redis.master().restart();
+            redis.initialMaster().restart();
             assertThat(info(client)).containsPattern(itself);
-            redis.master().execute("CLIENT", "KILL", "TYPE", "normal");
+            redis.initialMaster().execute("CLIENT", "KILL", "TYPE", "normal");
             pauseAll(redis);
             assertThat(info(client)).containsPattern(itself);
 
-            redis.master().execute("ACL", "SETUSER", "alice", "resetpass", ">other");
-            redis.master().execute("CLIENT", "KILL", "TYPE", "normal");
+            redis.initialMaster().execute("ACL", "SETUSER", "alice", "resetpass", ">other");
+            redis.initialMaster().execute("CLIENT", "KILL", "TYPE", "normal");
             assertThatThrownBy(() -> client.set("a", "1")).hasMessageStartingWith("WRONGPASS");
-            assertThat(redis.master().keyCount()).isZero();
+            assertThat(redis.initialMaster().keyCount()).isZero();
         }
     }
 
@@ -309,7 +304,7 @@ class LocalClientTest {
                 LocalClient client = redis.client()) {
             client.execute("SELECT", "5");
             client.execute("RESET");
-            redis.master().restart();
+            redis.initialMaster().restart();
 
             assertThat(info(client)).contains(" db=0 ");
         }
@@ -324,7 +319,7 @@ class LocalClientTest {
             assertThatThrownBy(() -> client.execute("GET", null)).hasMessage("words[1]=null");
             assertThatThrownBy(() -> client.eval("return 1", List.of(), "a", null))
                     .hasMessage("arguments[1]=null");
-            assertThatThrownBy(() -> redis.master().execute("GET", null)).hasMessage("words[1]=null");
+            assertThatThrownBy(() -> redis.initialMaster().execute("GET", null)).hasMessage("words[1]=null");
 
             assertThat(client.get("k")).isNull();
         }
@@ -339,7 +334,7 @@ class LocalClientTest {
                 LocalClient holder = redis.client();
                 LocalClient alice = redis.client("alice", "pw");
                 LocalClient stranger = redis.client("alice", "wrong")) {
-            redis.master().execute("SET", "a", "1");
+            redis.initialMaster().execute("SET", "a", "1");
             pauseAll(redis); // AUTH has to wait as well
             assertThat(holder.get("a")).isEqualTo("1");
             pauseAll(redis);
@@ -351,7 +346,7 @@ class LocalClientTest {
     }
 
     private static void pauseAll(EmbeddedRedis redis) {
-        redis.master().execute("CLIENT", "PAUSE", "30", "ALL");
+        redis.initialMaster().execute("CLIENT", "PAUSE", "30", "ALL");
     }
 
     @Test
@@ -367,7 +362,7 @@ class LocalClientTest {
             client.execute("CLIENT", "TRACKING", "ON");
             client.set("a", "1");
             client.get("a");
-            redis.master().execute("SET", "a", "2");
+            redis.initialMaster().execute("SET", "a", "2");
 
             assertThat(client.get("a")).isEqualTo("2");
         }

@@ -21,7 +21,7 @@ class LongSynchronisationTest {
     @BeforeEach
     void start() {
         redis = EmbeddedRedis.builder().replicas(1).startStepped(1);
-        master = redis.master();
+        master = redis.initialMaster();
         replica = redis.nodes().get(1);
         replica.execute("REPLICAOF", "NO", "ONE");
         redis.clock().advance(Duration.ofMillis(10)); // the master sees that it has lost its replica

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class MigrateAndRolesTest {
     private final EmbeddedCluster cluster = EmbeddedCluster.builder()
             .masters(3)
-            .replicasPerMaster(1)
+            .replicas(1)
             .nodeTimeout(Duration.ofSeconds(5))
             .startStepped(1);
     private final ClusterNode source = cluster.masterOf("k");

@@ -53,7 +53,7 @@ class ModulesTest {
 
             public final class Main {
                 public static void main(String[] args) {
-                    try (EmbeddedCluster cluster = EmbeddedCluster.builder().replicasPerMaster(1).start();
+                    try (EmbeddedCluster cluster = EmbeddedCluster.builder().replicas(1).start();
                             LocalClient client = cluster.client()) {
                         client.set("cart:42", "book");
                         cluster.await().replicated();
@@ -64,7 +64,7 @@ class ModulesTest {
                         cluster.await().fastForward().converged();
                         System.out.println(client.get("cart:42"));
                     }
-                    Simulation.of(EmbeddedCluster.builder().replicasPerMaster(1))
+                    Simulation.of(EmbeddedCluster.builder().replicas(1))
                             .faults(FaultMix.standard())
                             .invariants(Invariants.oneVotePerEpoch())
                             .duration(Duration.ofSeconds(20))

@@ -29,7 +29,7 @@ class NewClusterTest {
     void shouldServeWithoutAGreetingAndNeverPingAllAtOnce() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(NODES / 2)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(HALF_TIMEOUT.multipliedBy(2))
                 .startStepped(3)) {
             assertThat(cluster.nodes()).allMatch(ClusterNode::isClusterOk).allMatch(node -> sent(node) == 0);
@@ -66,7 +66,7 @@ class NewClusterTest {
     @Test
     void shouldHearOfACrashInTimeWhenItComesRightAfterTheStart() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(3)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(3)) {
             ClusterNode master = cluster.masterOfSlot(0);
             master.crash();
 

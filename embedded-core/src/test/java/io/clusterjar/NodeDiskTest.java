@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeDiskTest {
     private static EmbeddedClusterBuilder sixNodes() {
-        return EmbeddedCluster.builder().masters(3).replicasPerMaster(1).nodeTimeout(Duration.ofSeconds(2));
+        return EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(2));
     }
 
     @Test
@@ -126,7 +126,7 @@ class NodeDiskTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
                 .config("enable-protected-configs", "yes")
                 .startStepped(1)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "v");
             node.execute("SAVE");
             node.execute("CONFIG", "SET", "dbfilename", "other.rdb");
@@ -154,7 +154,7 @@ class NodeDiskTest {
     @Test
     void shouldSaveInTheBackgroundWithoutStandingStillWhenTheDiskIsSlow() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.disk().slow(Duration.ofSeconds(2));
             node.execute("SET", "k", "v");
             node.execute("BGSAVE");
@@ -173,7 +173,7 @@ class NodeDiskTest {
     @Test
     void shouldHaveTheOldFileWhenPowerIsLostWhileItSaves() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "old");
             node.execute("SAVE");
             node.execute("SET", "k", "new");
@@ -195,17 +195,17 @@ class NodeDiskTest {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().replicas(1).config("save", save).startStepped(1)) {
             ClusterNode replica = redis.node("node-2");
-            redis.master().execute("SET", "k", "old");
+            redis.initialMaster().execute("SET", "k", "old");
             redis.await().replicated();
             replica.execute("SAVE");
             replica.crash();
-            redis.master().execute("SET", "k", "new");
-            redis.master().execute("DEBUG", "CHANGE-REPL-ID");
+            redis.initialMaster().execute("SET", "k", "new");
+            redis.initialMaster().execute("DEBUG", "CHANGE-REPL-ID");
             replica.restart();
             redis.await().replicated();
             redis.clock().advance(Duration.ofSeconds(2));
 
-            redis.master().crash();
+            redis.initialMaster().crash();
             replica.crash();
             replica.restart();
             assertThat(replica.execute("GET", "k")).isEqualTo("new");
@@ -215,7 +215,7 @@ class NodeDiskTest {
     @Test
     void shouldFinishSavingBeforeTimeIsAdvanced(@TempDir Path directory) {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().directory(directory).start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "v".repeat(1_000_000));
             redis.clock().freeze(); // it is saved at once, however slow the disk is
             node.execute("BGSAVE");

@@ -48,7 +48,7 @@ class NodeWarningsTest {
     void shouldPrintNothingWhenClusterFailsOverAndIsReset() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .config("requirepass", "secret")
                 .config("masterauth", "secret")
                 .startStepped(1)) {
@@ -64,7 +64,7 @@ class NodeWarningsTest {
     @Test
     void shouldWarnOnceWhenReplicaRetriesWithWrongPassword() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).startStepped(1)) {
-            redis.master().execute("CONFIG", "SET", "requirepass", "right");
+            redis.initialMaster().execute("CONFIG", "SET", "requirepass", "right");
             redis.node("node-2").execute("CONFIG", "SET", "masterauth", "wrong");
             redis.node("node-2").execute("CLIENT", "KILL", "TYPE", "master");
             redis.clock().advance(Duration.ofSeconds(10));
@@ -76,7 +76,7 @@ class NodeWarningsTest {
     @Test
     void shouldWarnWhenSaveFailsAtShutdown() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.disk().full();
 
             assertThatThrownBy(() -> node.execute("SHUTDOWN", "SAVE", "NOW")).isInstanceOf(RedisErrorException.class);
@@ -96,7 +96,7 @@ class NodeWarningsTest {
             redis.node("node-2").execute("BGSAVE");
             for (int second = 0; second < 15; second++) {
                 redis.clock().advance(Duration.ofSeconds(1));
-                redis.master().execute("INCR", "n");
+                redis.initialMaster().execute("INCR", "n");
             }
         }
 

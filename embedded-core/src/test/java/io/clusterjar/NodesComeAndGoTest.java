@@ -60,7 +60,7 @@ class NodesComeAndGoTest {
     @Test
     void shouldServeWithOneMoreMasterAndWithoutAnOldOne() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start()) {
+                EmbeddedCluster.builder().masters(3).replicas(1).start()) {
             fill(cluster);
             ClusterNode master = cluster.addMaster();
             assertThat(master.name()).isEqualTo("node-7");
@@ -139,7 +139,7 @@ class NodesComeAndGoTest {
     @Test
     void shouldTakeOverFromANodeThatCameLater() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(7)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7)) {
             fill(cluster);
             ClusterNode master = cluster.addMaster();
             ClusterNode replica = cluster.addReplica(master);
@@ -185,7 +185,7 @@ class NodesComeAndGoTest {
     @Test
     void shouldLetANewReplicaSeeTheClusterAsItsMasterDoes() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             cluster.network().isolate(cluster.node(0));
             cluster.clock().advance(Duration.ofSeconds(40)); // its replica has taken its place
             ClusterNode replica = cluster.addReplica(cluster.node(1));

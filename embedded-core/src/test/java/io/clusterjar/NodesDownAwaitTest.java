@@ -16,7 +16,7 @@ class NodesDownAwaitTest {
         return List.of(
                 EmbeddedRedis.builder().replicas(1).spec(),
                 EmbeddedSentinel.builder().spec(),
-                EmbeddedCluster.builder().replicasPerMaster(1).spec());
+                EmbeddedCluster.builder().replicas(1).spec());
     }
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class NodesDownAwaitTest {
             replica.crash();
 
             assertThat(replica.isClusterOk()).isFalse();
-            assertThat(replica.isLinkedTo(redis.master())).isFalse();
+            assertThat(replica.isLinkedTo(redis.initialMaster())).isFalse();
             assertThat(redis.isClusterOk()).isTrue();
         }
     }
@@ -65,7 +65,7 @@ class NodesDownAwaitTest {
     @Test
     void shouldWaitForFailoverWhenSlotOwnerIsDown() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                .replicasPerMaster(1)
+                .replicas(1)
                 .config("cluster-require-full-coverage", "no")
                 .startStepped(1)) {
             ClusterNode replica = cluster.replicaOf("key");
@@ -123,7 +123,7 @@ class NodesDownAwaitTest {
     @Test
     void shouldSkipALaggingReplicaWhenItsMasterIsDown() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             ClusterNode master = cluster.masterOf("k");
             ClusterNode replica = cluster.replicaOf("k");
             cluster.network().partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION));
@@ -139,7 +139,7 @@ class NodesDownAwaitTest {
     @Test
     void shouldConvergeOnlyBeforeDetectionOrAfterHealingWhenAMasterIsIsolated() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             ClusterNode master = cluster.masterOf("k");
             ClusterNode replica = cluster.replicaOf("k");
             cluster.network().isolate(master);

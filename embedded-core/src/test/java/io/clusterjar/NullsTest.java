@@ -50,7 +50,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("once")
 class NullsTest {
     private final EmbeddedCluster cluster =
-            EmbeddedCluster.builder().masters(1).replicasPerMaster(1).startStepped(1);
+            EmbeddedCluster.builder().masters(1).replicas(1).startStepped(1);
     private final EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
 
     /** What methods are called on, and what they are given beside the null. */

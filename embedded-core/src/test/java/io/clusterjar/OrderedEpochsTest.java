@@ -17,7 +17,7 @@ class OrderedEpochsTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 
     private static Simulation simulation(EmbeddedClusterBuilder spec, String faults) {
-        return Simulation.of(spec.masters(3).replicasPerMaster(1).nodeTimeout(NODE_TIMEOUT))
+        return Simulation.of(spec.masters(3).replicas(1).nodeTimeout(NODE_TIMEOUT))
                 .faults(FaultPlan.parse(faults))
                 .workload(new WritesBesideNodes())
                 .invariants(Invariants.lostWritesAreExcused(LossContract.of(NODE_TIMEOUT)))

@@ -36,7 +36,7 @@ class OverriddenSettingsTest {
     void shouldRefuseFixedPortWhenExternalServerHasAnother() {
         try (EmbeddedRedis server = EmbeddedRedis.builder().start()) {
             EmbeddedRedisBuilder builder =
-                    EmbeddedRedis.builder().external(server.master().address());
+                    EmbeddedRedis.builder().external(server.initialMaster().address());
 
             assertThatThrownBy(builder.port(server.port() - 1)::start).isInstanceOf(EngineLimitException.class);
             try (EmbeddedRedis external = builder.port(server.port()).start()) {

@@ -29,10 +29,8 @@ class PackagePagesTest {
 
     @Test
     void shouldKeepTheCart() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(1)
-                        .start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(3).replicas(1).start();
                 RedisClusterClient jedis = RedisClusterClient.create(
                         HostAndPort.from(cluster.addresses().get(0)))) {
             jedis.set("cart:42", "book");
@@ -48,10 +46,8 @@ class PackagePagesTest {
 
     @Test
     void shouldTellWhichLossesAreExcused() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(1)
-                        .start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(3).replicas(1).start();
                 RedisClusterClient jedis = RedisClusterClient.create(
                         HostAndPort.from(cluster.addresses().get(0)))) {
             WriteLedger ledger = WriteLedger.of(cluster, LossContract.of(Duration.ofSeconds(15)));
@@ -70,7 +66,7 @@ class PackagePagesTest {
 
     @Test
     void shouldLiveThroughTwentySeeds() {
-        Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+        Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
                 .faults(FaultMix.standard()) // partitions, crashes, wrong clocks, bad disks: others for each seed
                 .workload(run -> run.thread("shop", () -> {
                     SimulatedClient client = run.client("shop");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @BesideRedis
 class ParametersLikeRedisTest {
     private static RespClient connect(EmbeddedRedis ours) throws IOException {
-        return new RespClient(new Socket(ours.master().host(), ours.port()));
+        return new RespClient(new Socket(ours.initialMaster().host(), ours.port()));
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ class PlannedRequestsAmongOthersTest {
         List<Thread> threads = new ArrayList<>();
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                         .masters(3)
-                        .replicasPerMaster(1)
+                        .replicas(1)
                         .eventLoops(3)
                         .journal(true)
                         .start();
@@ -111,7 +111,7 @@ class PlannedRequestsAmongOthersTest {
 
             redis.when(command("INCR").nth(1)).crashNode(BEFORE_REPLICATION);
             assertThatThrownBy(() -> second.eval(script, 1, KEY)).isInstanceOf(JedisConnectionException.class);
-            redis.await().node(redis.master()).isDown();
+            redis.await().node(redis.initialMaster()).isDown();
             assertThat(redis.node(1).execute("GET", KEY)).isEqualTo("2");
         }
     }
@@ -122,15 +122,17 @@ class PlannedRequestsAmongOthersTest {
                 Socket client = redis.clientView("shop").socket()) {
             RequestFault hours = redis.when(command("SET")).delay(Duration.ofHours(2));
             redis.when(command("SET")).delay(Duration.ofMinutes(1));
-            client.connect(new InetSocketAddress(redis.master().host(), redis.port()));
+            client.connect(new InetSocketAddress(redis.initialMaster().host(), redis.port()));
             client.getOutputStream().write("SET k 1\r\n".getBytes(StandardCharsets.US_ASCII));
             redis.clock().advance(Duration.ofSeconds(1));
 
             hours.close();
             redis.clock().advance(Duration.ofSeconds(58));
-            assertThat(redis.master().keyCount()).as("the other fault goes on").isZero();
+            assertThat(redis.initialMaster().keyCount())
+                    .as("the other fault goes on")
+                    .isZero();
             redis.clock().advance(Duration.ofSeconds(2));
-            assertThat(redis.master().keyCount()).isOne();
+            assertThat(redis.initialMaster().keyCount()).isOne();
         }
     }
 

@@ -84,7 +84,7 @@ abstract class PlannedRequestsTest {
 
     @BeforeEach
     void begin() throws IOException {
-        cluster = start(EmbeddedCluster.builder().masters(3).replicasPerMaster(1));
+        cluster = start(EmbeddedCluster.builder().masters(3).replicas(1));
         master = cluster.masterOf(KEY);
         replica = cluster.replicaOf(KEY);
         client = client(master);

@@ -237,10 +237,8 @@ class PredixyClientsTest {
 
     @Test
     void shouldFindAllKeysWhenAMasterIsReplacedMeanwhile() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(2)
-                        .replicasPerMaster(1)
-                        .startStepped(1);
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(2).replicas(1).startStepped(1);
                 LocalClient client = cluster.proxy(Predixy.defaults()).client()) {
             cluster.clock().advance(Duration.ofSeconds(2)); // it has asked who is there
             for (int i = 0; i < 200; i++) {

@@ -35,14 +35,14 @@ class ProcessUsersTest {
 
     private static void assertControlled(EmbeddedRedisBuilder builder) {
         try (EmbeddedRedis redis = builder.start()) {
-            redis.master().execute("SET", "k", "v");
+            redis.initialMaster().execute("SET", "k", "v");
             redis.await().replicated();
             assertThat(redis.node(1).keyCount()).isOne();
 
             redis.node(1).restart();
             redis.reset();
 
-            assertThat(redis.master().keyCount()).isZero();
+            assertThat(redis.initialMaster().keyCount()).isZero();
             try (LocalClient anonymous = redis.client()) {
                 assertThatThrownBy(() -> anonymous.execute("PING")).hasMessageContaining("NOAUTH");
             }

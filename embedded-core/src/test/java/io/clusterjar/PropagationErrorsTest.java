@@ -35,7 +35,7 @@ class PropagationErrorsTest {
                 .startStepped(1)) {
             ClusterNode replica = redis.node("node-2");
 
-            redis.master().execute("DEBUG", "REPLICATE", "HSETEX", "h", "FIELDS", "1", "f", "v");
+            redis.initialMaster().execute("DEBUG", "REPLICATE", "HSETEX", "h", "FIELDS", "1", "f", "v");
             redis.clock().advance(Duration.ofSeconds(1));
 
             assertThat(replica.state()).isEqualTo(expected);
@@ -48,9 +48,9 @@ class PropagationErrorsTest {
         writeAof("SET n x", "INCR n", "MULTI", "INCR n", "SET k v", "EXEC");
 
         try (EmbeddedRedis redis = startFromAof(behavior)) {
-            assertThat(String.valueOf(redis.master().execute("INFO", "ALL")))
+            assertThat(String.valueOf(redis.initialMaster().execute("INFO", "ALL")))
                     .contains("unexpected_error_replies:2\r\n", "total_error_replies:2\r\n", "errorstat_ERR:count=2");
-            assertThat(redis.master().execute("EXISTS", "k")).isEqualTo(1L);
+            assertThat(redis.initialMaster().execute("EXISTS", "k")).isEqualTo(1L);
         }
     }
 

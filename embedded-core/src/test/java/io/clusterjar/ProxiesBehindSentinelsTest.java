@@ -32,7 +32,7 @@ class ProxiesBehindSentinelsTest {
                     }
                 }
                 redis.await().replicated();
-                ClusterNode old = redis.masterOf("one");
+                ClusterNode old = redis.masterNamed("one");
                 old.crash();
                 redis.await().masterOf("one").isNot(old);
                 assertAllThere(redis, twemproxy);

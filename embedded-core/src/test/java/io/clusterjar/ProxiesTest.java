@@ -99,7 +99,7 @@ class ProxiesTest {
         }
     }
 
-    /** As docs/proxies.md tells them to. */
+    /** As docs/guides/proxies.md tells them to. */
     @Test
     void shouldServeClientsThatDoNotGreetATwemproxy() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
@@ -282,7 +282,7 @@ class ProxiesTest {
     @Test
     void shouldHideFailoversAndMovingSlotsBehindAPredixy() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start()) {
+                EmbeddedCluster.builder().masters(3).replicas(1).start()) {
             ProxyNode proxy = cluster.proxy(Predixy.defaults());
             try (Jedis jedis = new Jedis(proxy.host(), proxy.port(), 60_000)) {
                 for (int i = 0; i < 100; i++) {
@@ -409,8 +409,8 @@ class ProxiesTest {
                 for (int i = 0; i < 50; i++) {
                     client.set("k" + i, "v");
                 }
-                assertThat(redis.masterOf("one").keyCount()).isBetween(1L, 49L);
-                ClusterNode old = redis.masterOf("one");
+                assertThat(redis.masterNamed("one").keyCount()).isBetween(1L, 49L);
+                ClusterNode old = redis.masterNamed("one");
                 old.crash();
                 redis.await().masterOf("one").isNot(old);
                 redis.clock().advance(Duration.ofSeconds(2));

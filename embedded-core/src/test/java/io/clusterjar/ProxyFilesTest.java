@@ -61,7 +61,7 @@ class ProxyFilesTest {
         byte[] password = "s\u00e9cret".getBytes(Charset.forName(onWire));
 
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
-                LocalClient direct = redis.master().client()) {
+                LocalClient direct = redis.initialMaster().client()) {
             direct.executeBytes(Bytes.utf8("CONFIG"), Bytes.utf8("SET"), Bytes.utf8("requirepass"), password);
             try (LocalClient client = redis.proxy(predixy).client()) {
                 client.executeBytes(Bytes.utf8("AUTH"), password);

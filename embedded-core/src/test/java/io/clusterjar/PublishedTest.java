@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** What is published, as the poms have it, is what the bill of materials and docs/compatibility.md say. */
+/** What is published, as the poms have it, is what the bill of materials and docs/reference/supported-versions.md say. */
 class PublishedTest {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
@@ -97,7 +97,7 @@ class PublishedTest {
     }
 
     private static String page() throws IOException {
-        return Files.readString(ROOT.resolve("docs/compatibility.md"));
+        return Files.readString(ROOT.resolve("docs/reference/supported-versions.md"));
     }
 
     @Test

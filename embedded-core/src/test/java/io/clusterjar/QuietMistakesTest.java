@@ -27,14 +27,14 @@ class QuietMistakesTest {
     })
     void shouldBeSeenSoonWhenOnlyDataChange(Flaw flaw, String invariant, String faults) {
         SeedResult result = simulation(faults)
-                .apply(EmbeddedCluster.builder().masters(3).replicasPerMaster(1).plant(flaw))
+                .apply(EmbeddedCluster.builder().masters(3).replicas(1).plant(flaw))
                 .runSeed(1);
 
         assertThat(result.violation())
                 .hasValueSatisfying(broken -> assertThat(broken.invariant()).isEqualTo(invariant));
         assertThat(result.violatedAt()).isLessThan(LENGTH.dividedBy(3));
         assertThat(simulation(faults)
-                        .apply(EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+                        .apply(EmbeddedCluster.builder().masters(3).replicas(1))
                         .runSeed(1)
                         .violation())
                 .isEmpty();

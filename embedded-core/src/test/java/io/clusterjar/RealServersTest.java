@@ -31,7 +31,7 @@ class RealServersTest {
         RealRedis.require(RealServer.REDIS_7_0);
         cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(Duration.ofSeconds(1))
                 .engine(NodeEngine.PROCESS)
                 .start();
@@ -143,7 +143,7 @@ class RealServersTest {
                 .password("secret")
                 .engine(NodeEngine.PROCESS)
                 .start()) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             assertThat(master.execute("SET", "k", "v")).isEqualTo("OK");
             assertThat(ask(master, "GET", "k")).startsWith("-NOAUTH");
             redis.await().replicated();
@@ -158,7 +158,7 @@ class RealServersTest {
             master.execute("SET", "k", "v");
             master.execute("CONFIG", "SET", "maxmemory", "10mb");
             redis.reset();
-            assertThat(redis.master()).isSameAs(master);
+            assertThat(redis.initialMaster()).isSameAs(master);
             assertThat(master.execute("DBSIZE")).isEqualTo(0L);
             assertThat(master.execute("CONFIG", "GET", "maxmemory")).isEqualTo(List.of("maxmemory", "0"));
         }
@@ -170,7 +170,7 @@ class RealServersTest {
                 .config("busy-reply-threshold", "20")
                 .engine(NodeEngine.PROCESS)
                 .start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             assertThat(ask(node, "CLIENT", "KILL", "TYPE", "normal")).startsWith(":");
             assertThat(node.execute("SET", "k", "v")).isEqualTo("OK");
 
@@ -210,7 +210,7 @@ class RealServersTest {
                 .config("client-output-buffer-limit", "normal 1mb 0 0")
                 .engine(NodeEngine.PROCESS)
                 .start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             String script = "redis.call('incr', 'n') return string.rep('x', 2000000)";
             assertThatThrownBy(() -> node.execute("EVAL", script, "0")).hasMessageContaining("did not reply");
             assertThat(node.execute("GET", "n")).isEqualTo("1");
@@ -222,7 +222,7 @@ class RealServersTest {
     void shouldAnswerWhoStandsBesideAtOnceAndForgetWhatHeSaid() {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().engine(NodeEngine.PROCESS).start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             assertThat(node.execute("BLPOP", "queue", "0")).isNull();
             assertThat(node.execute("WAIT", "1", "0")).isEqualTo(0L);
             for (String[] words : List.of(
@@ -245,7 +245,7 @@ class RealServersTest {
         public static void main(String[] args) throws IOException {
             EmbeddedRedis redis =
                     EmbeddedRedis.builder().engine(NodeEngine.PROCESS).start();
-            String info = String.valueOf(redis.master().execute("INFO", "server"));
+            String info = String.valueOf(redis.initialMaster().execute("INFO", "server"));
             System.out.println(info.lines()
                     .filter(line -> line.startsWith("process_id:"))
                     .findFirst()

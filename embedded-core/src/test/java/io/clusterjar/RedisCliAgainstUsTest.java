@@ -26,7 +26,7 @@ class RedisCliAgainstUsTest {
     @BeforeEach
     void start() {
         RedisCli.binary(); // or there is nothing to ask with
-        cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
     }
 
     @AfterEach

@@ -23,7 +23,7 @@ class RedisCliOverTlsTest {
         RedisCli.binary(); // or there is nothing to ask with
         cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .tls()
                 .config("tls-auth-clients", "yes")
                 .start();

@@ -28,7 +28,7 @@ class RedisCliVerbsTest {
     @BeforeEach
     void start() {
         RedisCli.binary(); // or there is nothing to ask with
-        cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
         clients = new CountingClients(cluster.node(0).address());
     }
 

@@ -53,9 +53,9 @@ class RedisOpenedAgainTest {
     @EnumSource
     void shouldHaveEveryKeyWhenAReplicaHadTakenThePlaceOfADeadMaster(Life life) {
         try (EmbeddedRedis redis = life.start(builder(2))) {
-            redis.master().execute("SET", "first", "1");
+            redis.initialMaster().execute("SET", "first", "1");
             redis.await().replicated();
-            redis.master().crash();
+            redis.initialMaster().crash();
             promote(redis, redis.node("node-3"));
             redis.node("node-3").execute("SET", "second", "2");
         }
@@ -63,7 +63,7 @@ class RedisOpenedAgainTest {
             try (EmbeddedRedis redis = life.start(builder(2))) {
                 ClusterNode master = redis.node("node-3");
                 assertThat(redis.masters()).containsExactly(master);
-                assertThat(redis.master()).isEqualTo(master);
+                assertThat(redis.initialMaster()).isEqualTo(master);
                 assertThat(redis.replicasOf(master)).hasSize(2);
                 for (ClusterNode node : redis.nodes()) {
                     assertThat(node.execute("GET", "first")).isEqualTo("1");
@@ -81,14 +81,14 @@ class RedisOpenedAgainTest {
             redis.node("node-2").execute("SET", "k", "v");
         }
         try (EmbeddedRedis redis = life.start(builder(1))) {
-            assertThat(redis.master().name()).isEqualTo("node-2");
-            assertThat(redis.master().execute("GET", "k")).isEqualTo("v");
+            assertThat(redis.initialMaster().name()).isEqualTo("node-2");
+            assertThat(redis.initialMaster().execute("GET", "k")).isEqualTo("v");
             redis.reset();
-            assertThat(redis.master().name()).isEqualTo("node-1");
-            assertThat(redis.masters()).containsExactly(redis.master());
+            assertThat(redis.initialMaster().name()).isEqualTo("node-1");
+            assertThat(redis.masters()).containsExactly(redis.initialMaster());
         }
         try (EmbeddedRedis redis = life.start(builder(1))) {
-            assertThat(redis.master().name()).isEqualTo("node-1");
+            assertThat(redis.initialMaster().name()).isEqualTo("node-1");
         }
     }
 
@@ -116,12 +116,12 @@ class RedisOpenedAgainTest {
     @EnumSource
     void shouldHaveWhatADeadMasterHadSavedWhenNobodyTookItsPlace(Life life) {
         try (EmbeddedRedis redis = life.start(builder(1))) {
-            redis.master().execute("SET", "k", "v");
-            redis.master().execute("SAVE");
-            redis.master().crash();
+            redis.initialMaster().execute("SET", "k", "v");
+            redis.initialMaster().execute("SAVE");
+            redis.initialMaster().crash();
         }
         try (EmbeddedRedis redis = life.start(builder(1))) {
-            assertThat(redis.master().name()).isEqualTo("node-1");
+            assertThat(redis.initialMaster().name()).isEqualTo("node-1");
             assertThat(redis.node("node-2").execute("GET", "k")).isEqualTo("v");
         }
     }
@@ -130,15 +130,15 @@ class RedisOpenedAgainTest {
     @EnumSource
     void shouldHaveAMasterWhenItHadSteppedBackAndNobodyHadTakenOver(Life life) {
         try (EmbeddedRedis redis = life.start(builder(1))) {
-            redis.master().execute("SET", "k", "v");
+            redis.initialMaster().execute("SET", "k", "v");
             redis.await().replicated();
             redis.node("node-2").pause();
-            stepBack(redis, redis.master(), redis.node("node-2"));
+            stepBack(redis, redis.initialMaster(), redis.node("node-2"));
         }
         try (EmbeddedRedis redis = life.start(builder(1))) {
-            assertThat(redis.master().name()).isEqualTo("node-1");
-            assertThat(redis.master().execute("APPEND", "k", "w")).isEqualTo(2L);
-            assertThat(redis.node("node-2").master()).contains(redis.master());
+            assertThat(redis.initialMaster().name()).isEqualTo("node-1");
+            assertThat(redis.initialMaster().execute("APPEND", "k", "w")).isEqualTo(2L);
+            assertThat(redis.node("node-2").master()).contains(redis.initialMaster());
         }
     }
 
@@ -163,22 +163,22 @@ class RedisOpenedAgainTest {
             stepBack(redis, second, first);
         }
         try (EmbeddedRedis redis = life.start(builder(1))) {
-            assertThat(redis.master().name()).isEqualTo("node-2");
-            assertThat(redis.node("node-1").master()).contains(redis.master());
-            assertThat(redis.master().execute("GET", "k")).isEqualTo("new");
+            assertThat(redis.initialMaster().name()).isEqualTo("node-2");
+            assertThat(redis.node("node-1").master()).contains(redis.initialMaster());
+            assertThat(redis.initialMaster().execute("GET", "k")).isEqualTo("new");
         }
     }
 
     @Test
     void shouldTakeAnotherNumberOfReplicasUnlessTheMasterIsLeftOut() {
         try (EmbeddedRedis redis = builder(1).startStepped(1)) {
-            redis.master().execute("SET", "k", "v");
+            redis.initialMaster().execute("SET", "k", "v");
         }
         try (EmbeddedRedis redis = builder(2).startStepped(1)) {
             assertThat(redis.node("node-3").execute("GET", "k")).isEqualTo("v");
         }
         try (EmbeddedRedis redis = builder(0).startStepped(1)) {
-            assertThat(redis.master().execute("GET", "k")).isEqualTo("v");
+            assertThat(redis.initialMaster().execute("GET", "k")).isEqualTo("v");
         }
         try (EmbeddedRedis redis = builder(1).startStepped(1)) {
             promote(redis, redis.node("node-2"));
@@ -210,7 +210,7 @@ class RedisOpenedAgainTest {
     @Test
     void shouldKeepWhatWasSavedWhenAStartFails() throws IOException {
         try (EmbeddedRedis redis = builder(1).start()) {
-            redis.master().execute("SET", "k", "v");
+            redis.initialMaster().execute("SET", "k", "v");
             redis.await().replicated();
         }
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -227,7 +227,7 @@ class RedisOpenedAgainTest {
         Files.delete(manifest);
 
         try (EmbeddedRedis redis = builder(1).start()) {
-            assertThat(redis.master().execute("GET", "k")).isEqualTo("v");
+            assertThat(redis.initialMaster().execute("GET", "k")).isEqualTo("v");
             assertThat(redis.node("node-2").execute("GET", "k")).isEqualTo("v");
         }
     }
@@ -236,7 +236,7 @@ class RedisOpenedAgainTest {
     void shouldNotBeConvergedWhileItsMasterIsDown() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(2).startStepped(1)) {
             assertThat(redis.isConverged()).isTrue();
-            Fault crash = redis.master().crash();
+            Fault crash = redis.initialMaster().crash();
             assertThat(redis.isConverged()).isFalse();
             redis.node("node-2").execute("REPLICAOF", "NO", "ONE");
             assertThat(redis.isConverged()).as("node-3 still follows the dead").isFalse();

@@ -65,8 +65,8 @@ class RenamedCommandsLikeRedisTest {
                         .config("rename-command", "flushall \"\"\nget Read")
                         .start();
                 RespClient theirs = real.connect();
-                RespClient ours = new RespClient(
-                        new Socket(redis.master().host(), redis.master().port()))) {
+                RespClient ours = new RespClient(new Socket(
+                        redis.initialMaster().host(), redis.initialMaster().port()))) {
             for (String request : REQUESTS) {
                 String[] words = request.split(" ");
                 assertThat(ours.call(words)).as(request).isEqualTo(theirs.call(words));
@@ -83,12 +83,12 @@ class RenamedCommandsLikeRedisTest {
                 .replicas(1)
                 .config("rename-command", "set store")
                 .start()) {
-            redis.master().execute("store", "k", "v");
+            redis.initialMaster().execute("store", "k", "v");
             redis.await().replicated();
             assertThat(redis.replicas().get(0).execute("GET", "k")).isEqualTo("v");
             redis.reset();
-            assertThat(redis.master().keyCount()).isZero();
-            assertThatThrownBy(() -> redis.master().execute("SET", "k", "v"))
+            assertThat(redis.initialMaster().keyCount()).isZero();
+            assertThatThrownBy(() -> redis.initialMaster().execute("SET", "k", "v"))
                     .hasMessageContaining("unknown command 'SET'");
         }
     }

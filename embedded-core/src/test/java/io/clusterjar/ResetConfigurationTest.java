@@ -22,7 +22,7 @@ class ResetConfigurationTest {
 
     private static DeploymentSpec spec(String kind) {
         return switch (kind) {
-            case "cluster" -> EmbeddedCluster.builder().replicasPerMaster(1).spec();
+            case "cluster" -> EmbeddedCluster.builder().replicas(1).spec();
             case "sentinel" -> EmbeddedSentinel.builder().spec();
             default -> EmbeddedRedis.builder().replicas(1).spec();
         };
@@ -53,7 +53,7 @@ class ResetConfigurationTest {
             assertThat(deployment.replicasOf(deployment.node(0))).hasSize(1);
             for (ClusterNode node : deployment.nodes()) {
                 try (RespClient client = new RespClient(new Socket(node.host(), node.port()))) {
-                    assertThat(client.call("INFO", "replication")).contains(node.historyId());
+                    assertThat(client.call("INFO", "replication")).contains(node.replicationId());
                     assertThat(client.call("INFO", "server")).contains("tcp_port:" + node.port());
                 }
             }

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 class ResetTest {
     @Test
     void shouldBeginAnewWhenClusterFailedOver() {
-        try (var cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start()) {
+        try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start()) {
             ClusterNode first = cluster.masterOf("a");
             first.execute("SET", "a", "1");
             first.crash();
@@ -103,7 +102,7 @@ class ResetTest {
             redis.await().until("nobody is there", () -> clients(redis).contains("connected_clients:0\r\n"));
             redis.clock().advance(Duration.ofMinutes(11));
 
-            assertThat(redis.master().keyCount()).isZero();
+            assertThat(redis.initialMaster().keyCount()).isZero();
         }
     }
 
@@ -118,14 +117,14 @@ class ResetTest {
             redis.reset();
             redis.clock().advance(Duration.ofMinutes(11));
 
-            assertThat(redis.master().keyCount()).isZero();
+            assertThat(redis.initialMaster().keyCount()).isZero();
         }
     }
 
     @Test
     void shouldDoNothingInTheNextLifeThatClientsHadSentBehindAFault() throws IOException {
         List<Consumer<EmbeddedRedis>> faults =
-                List.of(redis -> redis.network().isolate(redis.master()), redis -> redis.master()
+                List.of(redis -> redis.network().isolate(redis.initialMaster()), redis -> redis.initialMaster()
                         .pause());
         try (var redis = EmbeddedRedis.builder().start()) {
             for (Consumer<EmbeddedRedis> fault : faults) {
@@ -139,13 +138,13 @@ class ResetTest {
                 redis.await().until("nobody is there", () -> clients(redis).contains("connected_clients:0\r\n"));
                 redis.clock().advance(Duration.ofMinutes(5)); // TCP has sent again what it has to
 
-                assertThat(redis.master().keyCount()).isZero();
+                assertThat(redis.initialMaster().keyCount()).isZero();
             }
         }
     }
 
     private static String clients(EmbeddedRedis redis) {
-        return String.valueOf(redis.master().execute("INFO", "clients"));
+        return String.valueOf(redis.initialMaster().execute("INFO", "clients"));
     }
 
     @Test
@@ -190,7 +189,7 @@ class ResetTest {
 
             redis.reset();
 
-            assertThat(redis.node(1).isLinkedTo(redis.master())).isTrue();
+            assertThat(redis.node(1).isLinkedTo(redis.initialMaster())).isTrue();
             assertThat(redis.node(1).keyCount()).isZero();
         }
     }

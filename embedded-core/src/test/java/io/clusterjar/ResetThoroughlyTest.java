@@ -29,7 +29,7 @@ class ResetThoroughlyTest {
 
     @BeforeEach
     void start() {
-        cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
     }
 
     @AfterEach

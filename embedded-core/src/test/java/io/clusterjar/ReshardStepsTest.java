@@ -20,7 +20,7 @@ class ReshardStepsTest {
 
     private final EmbeddedCluster cluster = EmbeddedCluster.builder()
             .masters(3)
-            .replicasPerMaster(1)
+            .replicas(1)
             .password("schl\u00fcssel") // masters say it to each other, as everybody writes it
             .startStepped(1);
     private final ClusterNode source = cluster.masterOf(A);
@@ -103,7 +103,7 @@ class ReshardStepsTest {
             assertThat(told(target, "MGET", A, B)).isEqualTo(back);
             assertThat(toldWhenAsking(target, "MGET", A, B)).isEqualTo("[1, 2]");
 
-            held.goOn(ReshardStep.TAKEN);
+            held.advanceTo(ReshardStep.TAKEN);
 
             assertThat(told(source, "GET", A)).isEqualTo(ask);
             assertThat(told(third, "GET", A)).isEqualTo(back);
@@ -120,9 +120,9 @@ class ReshardStepsTest {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.OPENED);
         assertThat(cluster.faults())
                 .containsExactly("slot " + slot + " on the way to " + target.name() + ": open, no key has moved");
-        held.goOn(ReshardStep.ALL_MOVED);
+        held.advanceTo(ReshardStep.ALL_MOVED);
         assertThat(held.step()).isEqualTo(ReshardStep.ALL_MOVED);
-        assertThatThrownBy(() -> held.goOn(ReshardStep.HALF_MOVED))
+        assertThatThrownBy(() -> held.advanceTo(ReshardStep.HALF_MOVED))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("next=HALF_MOVED: they stand at ALL_MOVED already");
         assertThat(cluster.isConverged()).isFalse();
@@ -132,7 +132,7 @@ class ReshardStepsTest {
         assertThat(held.isActive()).isFalse();
         assertThat(cluster.faults()).isEmpty();
         assertThat(cluster.masterOf(A)).isSameAs(target);
-        assertThatThrownBy(() -> held.goOn(ReshardStep.TAKEN)).hasMessageEndingWith("is over");
+        assertThatThrownBy(() -> held.advanceTo(ReshardStep.TAKEN)).hasMessageEndingWith("is over");
     }
 
     @Test
@@ -163,7 +163,7 @@ class ReshardStepsTest {
     void shouldLeaveNobodyMuteWhenTheSlotCannotBeTaken() {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.ALL_MOVED);
         target.crash();
-        assertThatThrownBy(() -> held.goOn(ReshardStep.TAKEN)).hasMessageStartingWith(target.name() + " is down");
+        assertThatThrownBy(() -> held.advanceTo(ReshardStep.TAKEN)).hasMessageStartingWith(target.name() + " is down");
 
         assertThat(held.step()).isEqualTo(ReshardStep.ALL_MOVED);
         assertThat(cluster.network().faults()).isEmpty();

@@ -23,7 +23,7 @@ class RestartOfAllNodesTest {
     void shouldHaveEveryKeyAfterEachFailoverAndRestart() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(Duration.ofSeconds(2))
                 .config("save", "3600 1")
                 .startStepped(9)) {

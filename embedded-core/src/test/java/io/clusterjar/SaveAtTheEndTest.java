@@ -16,7 +16,7 @@ class SaveAtTheEndTest {
     @Test
     void shouldHaveItsDataAgainWhenItWasStoppedWithSavePoints() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("CONFIG", "SET", "save", "3600 1");
             node.execute("SET", "saved", "1");
             node.stop();
@@ -33,8 +33,8 @@ class SaveAtTheEndTest {
     @Test
     void shouldLetAScriptEndBeforeItSaves() throws Exception {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start();
-                LocalClient client = redis.master().client()) {
-            ClusterNode node = redis.master();
+                LocalClient client = redis.initialMaster().client()) {
+            ClusterNode node = redis.initialMaster();
             node.execute("CONFIG", "SET", "save", "3600 1");
             CompletableFuture<Object> script = CompletableFuture.supplyAsync(
                     () -> client.execute("EVAL", "for i = 1, 100000 do redis.call('SET', i, i) end", "0"));
@@ -72,7 +72,7 @@ class SaveAtTheEndTest {
 
     private static String savePoints(EmbeddedRedisBuilder builder) {
         try (EmbeddedRedis redis = builder.startStepped(1)) {
-            return String.valueOf(((List<?>) redis.master().execute("CONFIG", "GET", "save")).get(1));
+            return String.valueOf(((List<?>) redis.initialMaster().execute("CONFIG", "GET", "save")).get(1));
         }
     }
 }

@@ -191,7 +191,7 @@ class SavingLikeRedisTest {
                 .config("replica-ignore-disk-write-errors", ignoresErrors)
                 .startStepped(1)) {
             ClusterNode replica = redis.node("node-2");
-            redis.master().execute("PFADD", "visitors", "alice");
+            redis.initialMaster().execute("PFADD", "visitors", "alice");
             redis.clock().advance(Duration.ofSeconds(1));
             replica.disk().full();
             replica.execute("BGSAVE");
@@ -199,7 +199,7 @@ class SavingLikeRedisTest {
             assertThat(replica.execute("PFCOUNT", "visitors")).isEqualTo(1L); // which notes the estimate
             redis.clock().advance(Duration.ofSeconds(1));
             assertThat(replica.state()).isEqualTo(NodeState.RUNNING);
-            redis.master().execute("SET", "k", "v");
+            redis.initialMaster().execute("SET", "k", "v");
             redis.clock().advance(Duration.ofSeconds(1));
             assertThat(replica.state()).isEqualTo(state);
         }

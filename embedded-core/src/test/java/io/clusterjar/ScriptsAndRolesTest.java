@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 class ScriptsAndRolesTest {
     private static EmbeddedCluster start() {
-        return EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+        return EmbeddedCluster.builder().masters(3).replicas(1).start();
     }
 
     /** A client whose script has set {@code k} and is not at its end; {@code c} lets it go on. */
@@ -120,13 +120,13 @@ class ScriptsAndRolesTest {
                         .config("appendonly", "yes")
                         .config("appendfsync", "always")
                         .start();
-                RespClient script = halfDone(redis.master())) {
+                RespClient script = halfDone(redis.initialMaster())) {
             redis.reset();
             assertThatThrownBy(script::read).isInstanceOf(UncheckedIOException.class);
-            redis.master().execute("SET", "new", "1");
-            redis.master().crash();
-            redis.master().restart();
-            assertThat(redis.master().execute("KEYS", "*")).isEqualTo(List.of("new"));
+            redis.initialMaster().execute("SET", "new", "1");
+            redis.initialMaster().crash();
+            redis.initialMaster().restart();
+            assertThat(redis.initialMaster().execute("KEYS", "*")).isEqualTo(List.of("new"));
         }
     }
 }

@@ -26,17 +26,17 @@ class SentinelOpenedAgainTest {
     @Test
     void shouldKeepWhatWasWrittenWhenTheOldMasterWasBackAndNotDemotedYet() {
         try (EmbeddedSentinel redis = start(7000)) {
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
             Fault crash = old.crash();
             redis.await().fastForward().masterOf("mymaster").isNot(old);
-            redis.masterOf("mymaster").execute("SET", "k", "v");
+            redis.masterNamed("mymaster").execute("SET", "k", "v");
             crash.close();
             assertThat(redis.masters()).hasSize(2);
         }
         for (int port = 8000; port <= 9000; port += 1000) { // also when nothing happens between
             try (EmbeddedSentinel redis = start(port)) {
                 assertThat(redis.masters()).containsExactly(redis.node("node-2"));
-                assertThat(redis.masterOf("mymaster")).isEqualTo(redis.node("node-2"));
+                assertThat(redis.masterNamed("mymaster")).isEqualTo(redis.node("node-2"));
                 assertThat(redis.node("node-1").execute("GET", "k")).isEqualTo("v");
             }
         }
@@ -45,12 +45,12 @@ class SentinelOpenedAgainTest {
     @Test
     void shouldBeginWithTheFirstMasterAgainWhenNobodyTookItsPlace() {
         try (EmbeddedSentinel redis = start(7000)) {
-            redis.masterOf("mymaster").execute("SET", "k", "v");
+            redis.masterNamed("mymaster").execute("SET", "k", "v");
             redis.await().replicated();
-            redis.masterOf("mymaster").crash();
+            redis.masterNamed("mymaster").crash();
         }
         try (EmbeddedSentinel redis = start(8000)) {
-            assertThat(redis.masterOf("mymaster").name()).isEqualTo("node-1");
+            assertThat(redis.masterNamed("mymaster").name()).isEqualTo("node-1");
             assertThat(redis.node("node-2").execute("GET", "k")).isEqualTo("v");
         }
     }
@@ -78,7 +78,7 @@ class SentinelOpenedAgainTest {
                 .startStepped(1)) {
             assertThat(String.valueOf(redis.sentinel(0).execute("SENTINEL", "MASTER", "mymaster")))
                     .contains("down-after-milliseconds, 7000,");
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
             old.crash();
             redis.await().fastForward().masterOf("mymaster").isNot(old);
         }

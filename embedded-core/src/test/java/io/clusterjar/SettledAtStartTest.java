@@ -57,7 +57,7 @@ class SettledAtStartTest {
     }
 
     private static EmbeddedClusterBuilder cluster() {
-        return EmbeddedCluster.builder().replicasPerMaster(1);
+        return EmbeddedCluster.builder().replicas(1);
     }
 
     private static EmbeddedClusterBuilder named(EmbeddedClusterBuilder builder) {

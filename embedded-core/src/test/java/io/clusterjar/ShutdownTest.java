@@ -105,12 +105,12 @@ class ShutdownTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
                 LocalClient client = redis.client()) {
             client.execute("SET", "k", "v");
-            redis.master().disk().full();
+            redis.initialMaster().disk().full();
             assertThatThrownBy(() -> client.execute("SHUTDOWN", "SAVE"))
                     .hasMessageContaining("Errors trying to SHUTDOWN");
             assertThatThrownBy(() -> client.execute("SHUTDOWN", "SAVE", "FORCE"))
                     .hasMessageNotContaining("Errors trying to SHUTDOWN");
-            assertThat(redis.master().state()).isEqualTo(NodeState.DOWN);
+            assertThat(redis.initialMaster().state()).isEqualTo(NodeState.DOWN);
         }
     }
 

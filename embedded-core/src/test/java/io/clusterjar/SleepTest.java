@@ -47,7 +47,7 @@ class SleepTest {
     @Test
     void shouldLetOthersGoOnWhileOneSleeps() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(7)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7)) {
             ClusterNode sleeper = cluster.node(0);
             sleeper.execute("DEBUG", "SLEEP", "60");
             cluster.clock().advance(Duration.ofMillis(1));

@@ -20,7 +20,7 @@ final class SmallHeap {
             builder.directory(Path.of(words[1])).config("save", "");
         }
         try (EmbeddedRedis redis = builder.start()) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             ClusterNode replica = redis.nodes().get(1);
             for (int i = 0; i < values; i++) {
                 master.execute("SET", "key" + i, noise(i));

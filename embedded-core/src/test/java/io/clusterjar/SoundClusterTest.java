@@ -32,7 +32,7 @@ class SoundClusterTest {
                 NODE_TIMEOUT.multipliedBy(2)))); // clocks drift, and disks are slow
         return Simulation.of(EmbeddedCluster.builder()
                         .masters(masters)
-                        .replicasPerMaster(replicas)
+                        .replicas(replicas)
                         .nodeTimeout(NODE_TIMEOUT))
                 .faults(FaultMix.standard().perMinute(faultsPerMinute))
                 .workload(new WritesBesideNodes())

@@ -45,7 +45,7 @@ class SplitBrainTest {
     private void start(int minReplicasToWrite) {
         cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(NODE_TIMEOUT)
                 .minReplicasToWrite(minReplicasToWrite)
                 .seed(7)

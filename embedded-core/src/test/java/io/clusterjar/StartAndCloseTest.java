@@ -26,10 +26,10 @@ class StartAndCloseTest {
                 bad("masters=0 is not within 1 to 1000", builder -> builder.masters(0)),
                 bad("masters=-1 is not within 1 to 1000", builder -> builder.masters(-1)),
                 bad("masters=1001 is not within 1 to 1000", builder -> builder.masters(1001)),
-                bad("replicasPerMaster=-1 is not within 0 to 1000", builder -> builder.replicasPerMaster(-1)),
+                bad("replicasPerMaster=-1 is not within 0 to 1000", builder -> builder.replicas(-1)),
                 bad(
                         "makes 1200 nodes; at most 1000",
-                        builder -> builder.masters(400).replicasPerMaster(2).start()),
+                        builder -> builder.masters(400).replicas(2).start()),
                 bad("minReplicasToWrite=-1 is not 0 or more", builder -> builder.minReplicasToWrite(-1)),
                 bad("nodeTimeout=PT0S is not 1 ms or more", builder -> builder.nodeTimeout(Duration.ZERO)),
                 bad("port=0 is not within 1 to 65535", builder -> builder.port(0)),
@@ -90,7 +90,7 @@ class StartAndCloseTest {
                 .config("repl-ping-replica-period", "3600")
                 .start()) {
             redis.reset();
-            assertThat(redis.replicas()).allMatch(replica -> replica.isLinkedTo(redis.master()));
+            assertThat(redis.replicas()).allMatch(replica -> replica.isLinkedTo(redis.initialMaster()));
         }
     }
 
@@ -99,7 +99,7 @@ class StartAndCloseTest {
     void shouldBeFoundAtTheLoopbackWhenNodesListenEverywhere() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(1)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .config("bind", "0.0.0.0")
                 .start()) {
             cluster.clock().advance(Duration.ofSeconds(30)); // all have heard from all
@@ -123,12 +123,12 @@ class StartAndCloseTest {
         int first = Ports.freeRow(8);
         try (var cluster = EmbeddedCluster.builder()
                         .masters(3)
-                        .replicasPerMaster(1)
+                        .replicas(1)
                         .port(first)
                         .start();
                 var other = EmbeddedCluster.builder()
                         .masters(1)
-                        .replicasPerMaster(1)
+                        .replicas(1)
                         .ports(first + 7, first + 6)
                         .start()) {
             assertThat(cluster.nodes())
@@ -166,7 +166,7 @@ class StartAndCloseTest {
     void shouldLeaveNothingBehindAndRefuseEverythingWhenClosed() throws Exception {
         var cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .name("leaves-nothing")
                 .start();
         int[] ports = cluster.nodes().stream().mapToInt(ClusterNode::port).toArray();
@@ -215,7 +215,7 @@ class StartAndCloseTest {
 
     @Test
     void shouldTellHowItStoodLastWhenClosed() {
-        var cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+        var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
         ClusterNode master = cluster.masterOf("a");
         ClientView view = cluster.clientView("z1");
         int port = master.port();

@@ -16,7 +16,7 @@ class SteppedClusterTest {
     @Test
     void shouldFailOverInVirtualTimeWhenAMasterCrashes() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(7)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7)) {
             try (LocalClient client = cluster.client()) {
                 client.set("cart:42", "apple");
                 cluster.await().replicated();
@@ -38,7 +38,7 @@ class SteppedClusterTest {
     @Test
     void shouldNameNodesByTheirNamesWhenItTellsHowItStands() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(1)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             cluster.node(3).execute("CLUSTER", "FAILOVER");
             cluster.clock().advance(Duration.ofSeconds(3));
             cluster.node("node-2").crash();
@@ -61,7 +61,7 @@ class SteppedClusterTest {
     @Test
     void shouldNameADeadReplicaToNobodyWhenThereIsOnlyOneMaster() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(1).replicasPerMaster(1).startStepped(7)) {
+                EmbeddedCluster.builder().masters(1).replicas(1).startStepped(7)) {
             ClusterNode master = cluster.node(0);
             ClusterNode replica = cluster.node(1);
             cluster.await().replicated();
@@ -83,10 +83,8 @@ class SteppedClusterTest {
 
     @Test
     void shouldBeginAnewWhenResetInVirtualTime() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(1)
-                        .startStepped(7);
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7);
                 LocalClient client = cluster.client()) {
             client.set("cart:42", "apple");
             ClusterNode old = cluster.masterOf("cart:42");
@@ -103,7 +101,7 @@ class SteppedClusterTest {
     @Test
     void shouldKeepNodesAndLetNoTimePassWhenResetWithNothingBroken() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(7)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7)) {
             RedisNode[] living = livingNodes(cluster);
             Instant began = cluster.clock().now();
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TimelineTest {
     private static EmbeddedCluster stepped(long seed) {
-        return EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(seed);
+        return EmbeddedCluster.builder().masters(3).replicas(1).startStepped(seed);
     }
 
     /** A master is cut off, replaced, and comes back as a replica. */
@@ -229,7 +229,7 @@ class TimelineTest {
     @Test
     void shouldBeginAnewWhenTheDeploymentIsReset() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(0).start()) {
+                EmbeddedCluster.builder().masters(3).replicas(0).start()) {
             cluster.node(1).crash();
 
             cluster.reset();

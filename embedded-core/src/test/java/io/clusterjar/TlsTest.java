@@ -146,13 +146,13 @@ class TlsTest {
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                     .isEqualTo("+OK\r\n" + PONG);
         }
-        assertThat(redis.master().execute("GET", "a")).isEqualTo("1");
+        assertThat(redis.initialMaster().execute("GET", "a")).isEqualTo("1");
         awaitNobody();
     }
 
     private void awaitNobody() {
         redis.await().until("nobody is connected", () -> String.valueOf(
-                        redis.master().execute("INFO", "clients"))
+                        redis.initialMaster().execute("INFO", "clients"))
                 .contains("connected_clients:0\r\n"));
     }
 
@@ -175,7 +175,7 @@ class TlsTest {
                         .createSocket(plain, "127.0.0.1", redis.port(), true)) {
             plain.setSoTimeout(10_000);
             assertThat(new RespClient(socket).call("PING")).isEqualTo(PONG);
-            redis.master().execute("CLIENT", "KILL", "TYPE", "normal");
+            redis.initialMaster().execute("CLIENT", "KILL", "TYPE", "normal");
             int alert = 21;
             assertThat(plain.getInputStream().read()).isEqualTo(alert);
         }
@@ -265,7 +265,7 @@ class TlsTest {
 
     @Test
     void shouldShakeHandsLaterWhenItStandsStillMeanwhile() throws Exception {
-        ClusterNode node = redis.master();
+        ClusterNode node = redis.initialMaster();
         node.pause();
         CompletableFuture<String> answer = CompletableFuture.supplyAsync(() -> {
             try (RespClient client = connect()) {
@@ -298,7 +298,7 @@ class TlsTest {
     @Test
     void shouldBeWhereItWasAfterARestartAndAReset() throws IOException {
         int port = redis.port();
-        redis.master().crash();
+        redis.initialMaster().crash();
         redis.node(0).restart();
         assertThat(redis.port()).isEqualTo(port);
         assertServes();
@@ -310,7 +310,7 @@ class TlsTest {
     @Test
     void shouldTakeACertificateThatHasReplacedTheOldOneInItsFile() throws IOException {
         startWith("tls-auth-clients", "no"); // it would not know those who trust the new one
-        ClusterNode node = redis.master();
+        ClusterNode node = redis.initialMaster();
         String file = String.valueOf(((List<?>) node.execute("CONFIG", "GET", "tls-cert-file")).get(1));
         String keyFile = String.valueOf(((List<?>) node.execute("CONFIG", "GET", "tls-key-file")).get(1));
         KeyRing other = KeyRing.make(List.of("localhost"));
@@ -355,7 +355,7 @@ class TlsTest {
     @Test
     void shouldComeBackFromItsDirectoryWithOtherCertificatesAndPorts(@TempDir Path directory) throws IOException {
         EmbeddedClusterBuilder builder =
-                EmbeddedCluster.builder().replicasPerMaster(1).tls().directory(directory);
+                EmbeddedCluster.builder().replicas(1).tls().directory(directory);
         String id;
         try (EmbeddedCluster cluster = builder.start()) {
             id = cluster.masterOf("a").id();
@@ -395,7 +395,7 @@ class TlsTest {
     @Test
     void shouldRunInVirtualTimeWithoutCertificates() {
         try (EmbeddedCluster cluster =
-                        EmbeddedCluster.builder().replicasPerMaster(1).tls().startStepped(7);
+                        EmbeddedCluster.builder().replicas(1).tls().startStepped(7);
                 LocalClient client = cluster.client()) {
             client.set("a", "b");
             cluster.await().replicated();

@@ -64,7 +64,7 @@ class UnreachableNodesTest {
         for (int round = 0; round < 3; round++) {
             try (RespClient before = new RespClient(connect(port));
                     Socket unserved = connect(port)) {
-                Fault cut = redis.network().isolate(redis.master());
+                Fault cut = redis.network().isolate(redis.initialMaster());
                 assertOutOfReach(port);
                 assertAnswers(redis.node(1).port());
                 cut.close();
@@ -77,7 +77,7 @@ class UnreachableNodesTest {
 
     @Test
     void shouldLetWhoIsStillConnectingInWhenHealed() throws Exception {
-        Fault cut = redis.network().isolate(redis.master());
+        Fault cut = redis.network().isolate(redis.initialMaster());
         CompletableFuture<String> late = CompletableFuture.supplyAsync(() -> {
             try (Jedis jedis = new Jedis("127.0.0.1", redis.port(), 60_000)) {
                 return jedis.ping();
@@ -107,7 +107,7 @@ class UnreachableNodesTest {
                         .connectTimeout(Duration.ofMillis(PATIENCE_MS))
                         .build())
                 .build());
-        Fault cut = redis.network().isolate(redis.master());
+        Fault cut = redis.network().isolate(redis.initialMaster());
         try {
             assertThatThrownBy(() -> new Jedis("127.0.0.1", redis.port(), PATIENCE_MS, 60_000).close())
                     .isInstanceOf(JedisConnectionException.class)

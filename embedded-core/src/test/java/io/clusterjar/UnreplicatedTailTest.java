@@ -33,7 +33,7 @@ class UnreplicatedTailTest {
     private static String valueAfterFailover(CrashMode mode, Duration healedAfter) {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                         .masters(3)
-                        .replicasPerMaster(1)
+                        .replicas(1)
                         .nodeTimeout(Duration.ofMinutes(5))
                         .start();
                 LocalClient client = cluster.client()) {

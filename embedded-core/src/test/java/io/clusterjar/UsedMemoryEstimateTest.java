@@ -33,7 +33,7 @@ class UsedMemoryEstimateTest {
     @Test
     void shouldIncludeSlotStructuresWhenClusterModeIsOn() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(1).replicasPerMaster(0).start()) {
+                EmbeddedCluster.builder().masters(1).replicas(0).start()) {
             ClusterNode node = cluster.node(0);
             assertThat(info(node, "used_memory")).isCloseTo(1_646_000, withinPercentage(15));
             assertThat(MemoryWorkload.SHARED_INTEGERS.measure(node::execute)).isCloseTo(450_000, withinPercentage(15));

@@ -56,11 +56,11 @@ class UserFilesTest {
     void shouldEnforceAclFileWhenItIsInWorkingDirectory() throws IOException {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().config("aclfile", name).start()) {
-            assertThat(ping(redis.master())).startsWith("-NOAUTH");
-            redis.master().restartWithoutData();
-            assertThat(ping(redis.master())).startsWith("-NOAUTH");
+            assertThat(ping(redis.initialMaster())).startsWith("-NOAUTH");
+            redis.initialMaster().restartWithoutData();
+            assertThat(ping(redis.initialMaster())).startsWith("-NOAUTH");
             redis.reset();
-            assertThat(ping(redis.master())).startsWith("-NOAUTH");
+            assertThat(ping(redis.initialMaster())).startsWith("-NOAUTH");
         }
         assertThat(warnings).isEmpty();
     }
@@ -72,7 +72,7 @@ class UserFilesTest {
                 .directory(directory)
                 .config("aclfile", "users.acl")
                 .start()) {
-            assertThat(ping(redis.master())).startsWith("-NOAUTH");
+            assertThat(ping(redis.initialMaster())).startsWith("-NOAUTH");
         }
         assertThat(warnings).isEmpty();
     }
@@ -94,7 +94,7 @@ class UserFilesTest {
     void shouldReloadButNeverOverwriteAclFileWhenItIsShared() throws IOException {
         try (EmbeddedRedis redis =
                 EmbeddedRedis.builder().config("aclfile", name).startStepped(1)) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             Files.writeString(projectFile, "user edited on\n");
             node.execute("ACL", "LOAD");
             node.execute("ACL", "SETUSER", "saved");
@@ -117,7 +117,7 @@ class UserFilesTest {
                 .engine(NodeEngine.PROCESS)
                 .config("aclfile", name)
                 .start()) {
-            assertThat(redis.master().execute("ACL", "USERS")).isEqualTo(List.of("app", "default"));
+            assertThat(redis.initialMaster().execute("ACL", "USERS")).isEqualTo(List.of("app", "default"));
         }
     }
 
@@ -130,7 +130,7 @@ class UserFilesTest {
 
         try (EmbeddedRedis redis =
                 builder.config("masteruser", "app").config("masterauth", "pw").startStepped(1)) {
-            assertThat(redis.node(1).isLinkedTo(redis.master())).isTrue();
+            assertThat(redis.node(1).isLinkedTo(redis.initialMaster())).isTrue();
         }
     }
 

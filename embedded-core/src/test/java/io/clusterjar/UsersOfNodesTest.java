@@ -166,7 +166,7 @@ class UsersOfNodesTest {
     void shouldReplicateAndFailOverAsAUserWhoMayNothingElse() throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .config("user", "default on >secret ~* &* +@all\nrepl on >pass +psync +replconf +ping")
                 .config("masteruser", "repl")
                 .config("masterauth", "pass")

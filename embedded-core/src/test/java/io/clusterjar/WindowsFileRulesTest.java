@@ -63,7 +63,7 @@ class WindowsFileRulesTest {
     @Test
     void shouldKeepTheCheckpointOfACleanStop() {
         try (EmbeddedRedis redis = start(true)) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             master.execute("SET", "a", "1");
 
             master.stop();
@@ -77,7 +77,7 @@ class WindowsFileRulesTest {
     @EnumSource(Interruption.class)
     void shouldCloseFilesFirstWhileACheckpointIsBeingSynced(Interruption interruption) {
         try (EmbeddedRedis redis = start(true)) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             fill(master);
             master.disk().slow(Duration.ofSeconds(5));
             redis.clock().advance(Duration.ofSeconds(2));
@@ -102,7 +102,7 @@ class WindowsFileRulesTest {
 
     private void interruptDuring(String command, Interruption interruption) {
         try (EmbeddedRedis redis = start(false)) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             fill(master);
             master.execute("SAVE");
             master.disk().slow(Duration.ofSeconds(1));
@@ -119,7 +119,7 @@ class WindowsFileRulesTest {
     void shouldCloseFilesFirstDuringAFullResyncAndAReload() {
         try (EmbeddedRedis redis = start(false)) {
             ClusterNode replica = redis.node(1);
-            fill(redis.master());
+            fill(redis.initialMaster());
 
             replica.restartWithoutData();
             redis.clock().advance(Duration.ofSeconds(10));

@@ -27,7 +27,7 @@ public record Receipt(String node, long offsetBytes, String history, List<String
     /** Of the node that acknowledged a write, as soon as it has: how far it is, and in which history. */
     public static Receipt of(ClusterNode node) {
         Objects.requireNonNull(node, "node");
-        return new Receipt(node.name(), node.replicationOffset(), node.historyId());
+        return new Receipt(node.name(), node.replicationOffset(), node.replicationId());
     }
 
     /** Without any replica's word. */

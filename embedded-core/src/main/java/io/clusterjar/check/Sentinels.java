@@ -185,7 +185,7 @@ final class Sentinels {
         }
 
         private static void check(EmbeddedSentinel redis, String name) {
-            ClusterNode master = redis.masterOf(name);
+            ClusterNode master = redis.masterNamed(name);
             for (SentinelNode sentinel : redis.sentinels()) {
                 if (sentinel.masterOf(name).orElse(null) != master) {
                     throw new InvariantViolation(

@@ -3,7 +3,7 @@
  * checkers that say whether a store could have answered so.
  *
  * <pre>{@code
- * try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+ * try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
  *         RedisClusterClient jedis = RedisClusterClient.create(HostAndPort.from(cluster.addresses().get(0)))) {
  *     WriteLedger ledger = WriteLedger.of(cluster, LossContract.of(Duration.ofSeconds(15)));
  *     ledger.add("cart:42", "book", () -> jedis.sadd("cart:42", "book"));

@@ -88,7 +88,7 @@ public sealed interface DeclaredDeployment {
         private EmbeddedClusterBuilder plain() {
             checkReplicas(replicas);
             EmbeddedClusterBuilder builder =
-                    EmbeddedCluster.builder().masters(masters).replicasPerMaster(replicas);
+                    EmbeddedCluster.builder().masters(masters).replicas(replicas);
             nodes.applyTo(builder);
             return nodeTimeout == null ? builder : builder.nodeTimeout(nodeTimeout);
         }

@@ -65,7 +65,7 @@ public final class MasterSuccessor {
     }
 
     private ClusterNode namedMaster() {
-        ClusterNode master = deployment.masterOf(masterName);
+        ClusterNode master = deployment.masterNamed(masterName);
         members.add(master);
         return master;
     }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * the run, the run is watched. What breaks says the line that does it again.
  *
  * <pre>{@code
- * Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+ * Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
  *         .faults(FaultMix.standard())
  *         .workload(run -> ...)
  *         .seeds("1..2000")

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * protocol excuses:
  *
  * <pre>{@code
- * Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1).nodeTimeout(Duration.ofSeconds(5)))
+ * Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(5)))
  *         .faults(FaultMix.standard())
  *         .workload(new WritesBesideNodes())
  *         .invariants(Invariants.lostWritesAreExcused(LossContract.of(Duration.ofSeconds(5))))

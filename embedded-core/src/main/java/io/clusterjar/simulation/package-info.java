@@ -3,7 +3,7 @@
  * one line says it again.
  *
  * <pre>{@code
- * Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+ * Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
  *         .faults(FaultMix.standard()) // partitions, crashes, wrong clocks, bad disks: others for each seed
  *         .workload(run -> run.thread("shop", () -> {
  *             SimulatedClient client = run.client("shop");

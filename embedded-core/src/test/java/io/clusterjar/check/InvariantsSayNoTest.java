@@ -33,7 +33,7 @@ class InvariantsSayNoTest {
         this.directory = directory;
         cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .directory(directory)
                 .startStepped(1);
         stage = new Stage(cluster);

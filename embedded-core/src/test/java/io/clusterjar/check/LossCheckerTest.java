@@ -170,7 +170,7 @@ class LossCheckerTest {
         Duration nodeTimeout = Duration.ofSeconds(2);
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(nodeTimeout)
                 .startStepped(1)) {
             Scene scene = new LiveScene(cluster);
@@ -208,7 +208,7 @@ class LossCheckerTest {
             })
     void shouldExcuseLongerWhenTheMastersClockLostTime(String faults) {
         Duration nodeTimeout = Duration.ofSeconds(5);
-        Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1).nodeTimeout(nodeTimeout))
+        Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(nodeTimeout))
                 .faults(FaultPlan.parse(faults))
                 .workload(new WritesBesideNodes())
                 .invariants(Invariants.lostWritesAreExcused(LossContract.of(nodeTimeout)))

@@ -32,10 +32,8 @@ class RealClientsStreamsTest {
 
     @Test
     void shouldKeepWhatIsPendingWhenTheMasterCrashes() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(1)
-                        .start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(3).replicas(1).start();
                 JedisCluster jedis = new JedisCluster(Set.of(
                         new HostAndPort(cluster.node(0).host(), cluster.node(0).port())))) {
             jedis.xgroupCreate("orders", "shop", new StreamEntryID(), true);

@@ -20,10 +20,8 @@ import redis.clients.jedis.JedisCluster;
 class RealClientsTest {
     @Test
     void shouldLeadJedisToTheNewMasterWhenTheOldOneCrashed() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(1)
-                        .start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(3).replicas(1).start();
                 JedisCluster jedis = new JedisCluster(Set.of(
                         new HostAndPort(cluster.node(0).host(), cluster.node(0).port())))) {
             for (int i = 0; i < 100; i++) {
@@ -54,7 +52,7 @@ class RealClientsTest {
     @Test
     void shouldLetLettuceReadFromReplicasWhenAsked() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start()) {
+                EmbeddedCluster.builder().masters(3).replicas(1).start()) {
             RedisClusterClient client = RedisClusterClient.create(RedisURI.create(
                     "redis://" + cluster.node(0).host() + ":" + cluster.node(0).port()));
             try (StatefulRedisClusterConnection<String, String> connection = client.connect()) {

@@ -32,7 +32,7 @@ class ReleasedSettingsTest {
                 .engine(NodeEngine.EMBEDDED)
                 .password("secret")
                 .start();
-        external.master().execute("SET", "key", "kept");
+        external.initialMaster().execute("SET", "key", "kept");
     }
 
     @AfterEach
@@ -46,7 +46,7 @@ class ReleasedSettingsTest {
                 Map.of("CLUSTERJAR_SEED", "99"), // The property takes precedence.
                 "-Dclusterjar.seed=17",
                 "-Dclusterjar.engine=external",
-                "-Dclusterjar.external=" + external.master().address(),
+                "-Dclusterjar.external=" + external.initialMaster().address(),
                 "-Dclusterjar.external.password=secret",
                 "-Dclusterjar.external.data=keep",
                 "-Dclusterjar.redis-server=no-such-program");
@@ -57,7 +57,7 @@ class ReleasedSettingsTest {
         assertApplied(Map.of(
                 "CLUSTERJAR_SEED", "17",
                 "CLUSTERJAR_ENGINE", "external",
-                "CLUSTERJAR_EXTERNAL", external.master().address(),
+                "CLUSTERJAR_EXTERNAL", external.initialMaster().address(),
                 "CLUSTERJAR_EXTERNAL_PASSWORD", "secret",
                 "CLUSTERJAR_EXTERNAL_DATA", "keep",
                 "CLUSTERJAR_REDIS_SERVER", "no-such-program"));
@@ -79,7 +79,8 @@ class ReleasedSettingsTest {
     public static final class Program {
         public static void main(String[] args) {
             try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-                System.out.println(redis.engine() + " has " + redis.master().execute("GET", "key"));
+                System.out.println(
+                        redis.engine() + " has " + redis.initialMaster().execute("GET", "key"));
             }
             try {
                 EmbeddedRedis.builder().engine(NodeEngine.PROCESS).start().close();

@@ -17,11 +17,10 @@ import java.util.random.RandomGenerator;
  * on them. Add a scenario instead.
  */
 enum ReplayScenario {
-    CLUSTER(Simulation.of(
-            EmbeddedCluster.builder().masters(3).replicasPerMaster(1).nodeTimeout(Duration.ofSeconds(2)))),
+    CLUSTER(Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(2)))),
     CLUSTER_WITH_AOF(Simulation.of(EmbeddedCluster.builder()
             .masters(3)
-            .replicasPerMaster(1)
+            .replicas(1)
             .nodeTimeout(Duration.ofSeconds(2))
             .config("appendonly", "yes"))),
     STANDALONE(Simulation.of(EmbeddedRedis.builder().replicas(2))),

@@ -55,7 +55,7 @@ final class TimelineFields {
     private static String failover() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(Duration.ofSeconds(1))
                 .startStepped(1)) {
             Fault partition = cluster.network().partition(cluster.node(0), cluster.clientView("application"));

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/parameters.md} tells of every parameter of Redis 7.2 what it does here. */
+/** {@code docs/reference/configuration-parameters.md} tells of every parameter of Redis 7.2 what it does here. */
 class ParametersPageTest {
     @Test
     void shouldBeTrue() throws IOException {
@@ -40,7 +40,7 @@ class ParametersPageTest {
         table(page, refused);
         page.append("\n## Those that are taken and show nowhere\n\n");
         table(page, idle);
-        Page.check("parameters.md", page.toString());
+        Page.check("reference/configuration-parameters.md", page.toString());
     }
 
     private static void table(StringBuilder page, Map<String, List<String>> reasons) {

@@ -261,10 +261,8 @@ class DecodersFuzzTest {
             Snapshot.write(keyspace, List.of(), info, ServerConfig.redisDefaults(), Memory.PLENTY, file::write);
             RDBS.add(file.toByteArray());
         }
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                .replicasPerMaster(1)
-                .directory(directory)
-                .start()) {
+        try (EmbeddedCluster cluster =
+                EmbeddedCluster.builder().replicas(1).directory(directory).start()) {
             cluster.await().converged();
         }
         NODES.add(Files.readAllBytes(directory.resolve("node-1").resolve("nodes.conf")));

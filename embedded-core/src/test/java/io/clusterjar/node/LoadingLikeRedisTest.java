@@ -291,8 +291,8 @@ class LoadingLikeRedisTest {
                         .directory(directory)
                         .config("appendonly", "yes")
                         .start();
-                RespClient client =
-                        connect(redis.master().host(), redis.master().port())) {
+                RespClient client = connect(
+                        redis.initialMaster().host(), redis.initialMaster().port())) {
             client.call("SELECT", "3");
             for (int i = 0; i < KEYS; i++) {
                 client.call("SET", "k" + i, "value ".repeat(500));

@@ -22,11 +22,13 @@ class ReplicaReportsLikeRedisTest {
     @Test
     void shouldReportFailedCommandsExpiredKeysAndMasterClientAsRedisDoes(RealRedis redis) throws IOException {
         try (EmbeddedRedis embedded = EmbeddedRedis.builder().replicas(1).start();
-                RespClient master = connect(embedded.master().port());
+                RespClient master = connect(embedded.initialMaster().port());
                 RespClient ours = connect(embedded.replicas().get(0).port());
                 RespClient theirs = redis.connect()) {
             theirs.call(
-                    "REPLICAOF", "127.0.0.1", Integer.toString(embedded.master().port()));
+                    "REPLICAOF",
+                    "127.0.0.1",
+                    Integer.toString(embedded.initialMaster().port()));
             master.call("SET", "n", "x");
             assertThat(master.call("WAIT", "2", "30000")).contains("2");
             for (String command : FAILING_STREAM) {

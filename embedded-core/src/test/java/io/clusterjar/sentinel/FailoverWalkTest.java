@@ -32,7 +32,7 @@ class FailoverWalkTest {
             List<Told> all = new ArrayList<>();
             redis.listen((sentinel, event, message) ->
                     all.add(new Told(sentinel, event, message, redis.clock().now())));
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
             Instant death = redis.clock().now();
 
             old.crash();

@@ -46,7 +46,7 @@ class MixedGroupTest {
             try (EmbeddedSentinel redis =
                             EmbeddedSentinel.builder().replicas(2).sentinels(2).start();
                     RealSentinel real = RealSentinel.start(server)) {
-                ClusterNode master = redis.masterOf("mymaster");
+                ClusterNode master = redis.masterNamed("mymaster");
                 try (Group group = new Group(redis, real, master.port())) {
                     group.prepare(REAL);
                     master.crash();

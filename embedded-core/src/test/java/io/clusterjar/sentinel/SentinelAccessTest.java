@@ -47,7 +47,7 @@ class SentinelAccessTest {
                 sentinel.restart();
             });
             redis.clock().advance(Duration.ofSeconds(10));
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
             assertThat(redis.sentinels()).noneMatch(sentinel -> sentinel.suspects(old));
 
             old.crash();
@@ -59,7 +59,7 @@ class SentinelAccessTest {
     void shouldKnowAPasswordAgainThatIsNoText() {
         byte[] password = {(byte) 0xff, ' ', (byte) 0xfe};
         try (EmbeddedSentinel redis = group().sentinels(1).startStepped(1)) {
-            ClusterNode master = redis.masterOf("mymaster");
+            ClusterNode master = redis.masterNamed("mymaster");
             SentinelNode sentinel = redis.sentinel(0);
             try (LocalClient operator = sentinel.client();
                     LocalClient client = master.client()) {
@@ -86,7 +86,7 @@ class SentinelAccessTest {
                             .startStepped(1);
                     LocalClient client = redis.sentinel(0).client();
                     LocalClient through = redis.proxy(Predixy.defaults()).client()) {
-                ClusterNode master = redis.masterOf("mymaster");
+                ClusterNode master = redis.masterNamed("mymaster");
                 assertThat(client.execute("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"))
                         .isEqualTo(List.of(master.host(), Integer.toString(master.port())));
                 redis.clock().advance(Duration.ofSeconds(3));
@@ -100,7 +100,7 @@ class SentinelAccessTest {
     void shouldFailOverWhenNodesHaveOtherNamesForCommands() {
         try (EmbeddedSentinel redis =
                 group().config("rename-command", "CONFIG guess-me").startStepped(1)) {
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
             old.crash();
             redis.await().fastForward().masterOf("mymaster").isNot(old);
         }
@@ -118,7 +118,7 @@ class SentinelAccessTest {
 
     /** The ids of connections that listen at the master. */
     private static List<String> listeners(EmbeddedSentinel redis) {
-        Object clients = redis.masterOf("mymaster").execute("CLIENT", "LIST", "TYPE", "pubsub");
+        Object clients = redis.masterNamed("mymaster").execute("CLIENT", "LIST", "TYPE", "pubsub");
         return String.valueOf(clients).lines().map(line -> line.split(" ")[0]).toList();
     }
 
@@ -178,7 +178,7 @@ class SentinelAccessTest {
             SentinelNode sentinel = redis.sentinel(0);
             List<String> events = new ArrayList<>();
             redis.listen((node, event, message) -> events.add(event + " " + message));
-            ClusterNode master = redis.masterOf("mymaster");
+            ClusterNode master = redis.masterNamed("mymaster");
             String port = Integer.toString(master.port());
 
             sentinel.execute("SENTINEL", "MONITOR", "gr\u00f6\u00dfe", master.host(), port, "1");
@@ -201,7 +201,7 @@ class SentinelAccessTest {
                 List<String> master = words(client, "GET-MASTER-ADDR-BY-NAME");
                 assertThat(master.get(1))
                         .isNotEqualTo(
-                                Integer.toString(redis.masterOf("mymaster").port()));
+                                Integer.toString(redis.masterNamed("mymaster").port()));
 
                 List<String> replica = words(client, "REPLICAS");
 

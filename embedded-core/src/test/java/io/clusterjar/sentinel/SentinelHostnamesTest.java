@@ -63,7 +63,7 @@ class SentinelHostnamesTest {
                 .sentinelConfig("resolve-hostnames", "yes")
                 .sentinelConfig("announce-hostnames", "yes")
                 .startStepped(1)) {
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
             ClusterNode next = redis.replicas().get(0);
             redis.clock().advance(Duration.ofSeconds(25)); // the master has said by what names it knows them
             old.crash();

@@ -15,7 +15,7 @@ class SentinelResetTest {
                 .replicas(2)
                 .downAfter(Duration.ofSeconds(2))
                 .startStepped(1)) {
-            ClusterNode first = redis.masterOf("mymaster");
+            ClusterNode first = redis.masterNamed("mymaster");
             for (int ms = 2000; ms < 6000; ms += 200) { // from when they see it down to well after its successor rules
                 redis.network().allLinks().latency(Duration.ofMillis(50));
                 first.crash();

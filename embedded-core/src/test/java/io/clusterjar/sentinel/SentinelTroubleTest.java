@@ -24,7 +24,7 @@ class SentinelTroubleTest {
             .failoverTimeout(Duration.ofSeconds(10))
             .config("min-replicas-to-write", "1")
             .startStepped(1);
-    private final ClusterNode master = redis.masterOf("mymaster");
+    private final ClusterNode master = redis.masterNamed("mymaster");
 
     @AfterEach
     void close() {
@@ -78,7 +78,7 @@ class SentinelTroubleTest {
         }
 
         assertThat(redis.sentinels()).allMatch(sentinel -> sentinel.configEpochOf("mymaster") == 0);
-        assertThat(redis.masterOf("mymaster")).isEqualTo(master);
+        assertThat(redis.masterNamed("mymaster")).isEqualTo(master);
     }
 
     /** As real sentinels do: {@code SentinelEventsLikeRedisTest} has a fail-over that is overtaken. */

@@ -60,7 +60,7 @@ class AofPowerLossTest {
                     .config("appendfsync", policy)
                     .config("aof-use-rdb-preamble", random.nextBoolean() ? "yes" : "no")
                     .startStepped(seed)) {
-                ClusterNode node = redis.master();
+                ClusterNode node = redis.initialMaster();
                 for (int life = 0; life < LIVES; life++) {
                     write(redis, node);
                     boolean power = random.nextInt(3) > 0;

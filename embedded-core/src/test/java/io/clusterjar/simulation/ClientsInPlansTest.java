@@ -25,7 +25,7 @@ class ClientsInPlansTest {
     private final List<String> seen = new ArrayList<>();
 
     private Simulation simulation(String plan) {
-        return Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+        return Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
                 .faults(FaultPlan.parse(plan))
                 .duration(Duration.ofSeconds(10));
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What is seen of a machine that has lost its power, and of one whose process alone has died. */
 class PowerLossTest {
     private final EmbeddedCluster cluster =
-            EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(7);
+            EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7);
     private final SimulatedClient client = SimulatedClient.of(cluster, "c1");
     private final ClusterNode master = cluster.masterOf("k");
 
@@ -118,7 +118,7 @@ class PowerLossTest {
     void shouldRunTheSameWhenTheSeedIsTheSame() {
         long[] hashes = new long[2];
         for (int i = 0; i < 2; i++) {
-            hashes[i] = Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+            hashes[i] = Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
                     .faults(FaultPlan.parse("""
                             @5000+40000 crash master(k) mode=POWER_LOSS
                             @7000+30000 cut node-2 rest

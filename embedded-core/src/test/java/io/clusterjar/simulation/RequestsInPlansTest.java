@@ -25,7 +25,7 @@ class RequestsInPlansTest {
 
     @Test
     void shouldKillTheMasterBetweenAWriteAndItsReplicationAndStartItAgain() {
-        Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+        Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
                 .faults(FaultPlan.parse(
                         "@1000+60000 requests master(cart:42) command=SET nth=2 crash=BEFORE_REPLICATION"))
                 .duration(Duration.ofSeconds(90))
@@ -87,7 +87,7 @@ class RequestsInPlansTest {
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // as many seeds as one likes
     void shouldHoldEveryInvariantWhenRequestsAreInTheMix() {
-        Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1).nodeTimeout(Duration.ofSeconds(5)))
+        Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(5)))
                 .faults(FaultMix.of(FaultMix.Kind.REQUESTS, FaultMix.Kind.PAIR, FaultMix.Kind.PAUSE)
                         .weight(FaultMix.Kind.REQUESTS, 8)
                         .perMinute(40))

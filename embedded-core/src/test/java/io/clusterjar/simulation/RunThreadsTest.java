@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class RunThreadsTest {
     private static EmbeddedClusterBuilder cluster() {
-        return EmbeddedCluster.builder().masters(3).replicasPerMaster(1);
+        return EmbeddedCluster.builder().masters(3).replicas(1);
     }
 
     private static Simulation simulation(Workload workload) {

@@ -19,7 +19,7 @@ class ShrinkerTest {
     private static EmbeddedClusterBuilder nodes(int masters, int replicasPerMaster) {
         return EmbeddedCluster.builder()
                 .masters(masters)
-                .replicasPerMaster(replicasPerMaster)
+                .replicas(replicasPerMaster)
                 .nodeTimeout(Duration.ofSeconds(2));
     }
 

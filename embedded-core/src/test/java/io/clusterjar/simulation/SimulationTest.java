@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulationTest {
     private static EmbeddedClusterBuilder sixNodes() {
-        return EmbeddedCluster.builder().masters(3).replicasPerMaster(1).nodeTimeout(Duration.ofSeconds(2));
+        return EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(2));
     }
 
     private static FaultPlan crashOfTheFirst() {

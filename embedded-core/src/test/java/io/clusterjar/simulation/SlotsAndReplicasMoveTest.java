@@ -29,10 +29,8 @@ class SlotsAndReplicasMoveTest {
             """;
 
     private static Simulation simulation(int replicas, FaultSource faults) {
-        return Simulation.of(EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(replicas)
-                        .nodeTimeout(Duration.ofSeconds(2)))
+        return Simulation.of(
+                        EmbeddedCluster.builder().masters(3).replicas(replicas).nodeTimeout(Duration.ofSeconds(2)))
                 .faults(faults)
                 .workload(new WritesBesideNodes())
                 .invariants(Invariants.all())

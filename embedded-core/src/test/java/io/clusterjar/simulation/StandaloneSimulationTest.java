@@ -72,7 +72,7 @@ class StandaloneSimulationTest {
                 @Override
                 public void atEnd() {
                     EmbeddedRedis redis = scene.redis();
-                    assertThat(redis.node(1).master()).contains(redis.master());
+                    assertThat(redis.node(1).master()).contains(redis.initialMaster());
                     assertThat(redis.node(1).keyCount()).isEqualTo(1);
                     assertThatThrownBy(scene::cluster).isInstanceOf(IllegalStateException.class);
                 }

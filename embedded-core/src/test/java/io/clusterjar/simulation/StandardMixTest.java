@@ -42,7 +42,7 @@ class StandardMixTest {
 
     @Test
     void shouldHoldEveryInvariantWhenSixNodesLiveThroughTheStandardMix() {
-        simulation(EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+        simulation(EmbeddedCluster.builder().masters(3).replicas(1))
                 .probes(
                         Probe.reached("elected"),
                         Probe.reached("vote-granted"),
@@ -56,7 +56,7 @@ class StandardMixTest {
 
     @Test
     void shouldHoldEveryInvariantWhenFifteenNodesLiveThroughTheStandardMix() {
-        simulation(EmbeddedCluster.builder().masters(5).replicasPerMaster(2))
+        simulation(EmbeddedCluster.builder().masters(5).replicas(2))
                 .duration(Duration.ofSeconds(40))
                 .seedRange(FIRST_SEED + 3, FIRST_SEED + 2 + Math.max(1, SEEDS / 6))
                 .parallelism(THREADS)
@@ -66,7 +66,7 @@ class StandardMixTest {
 
     @Test
     void shouldConvergeWhenASlowDiskPausesANodeThatCatchesUp() {
-        Simulation.of(EmbeddedCluster.builder().masters(5).replicasPerMaster(2).nodeTimeout(Duration.ofSeconds(5)))
+        Simulation.of(EmbeddedCluster.builder().masters(5).replicas(2).nodeTimeout(Duration.ofSeconds(5)))
                 .faults(FaultPlan.parse(SLOW_DISK_WHILE_CATCHING_UP))
                 .duration(Duration.ofSeconds(90))
                 .seeds("51")

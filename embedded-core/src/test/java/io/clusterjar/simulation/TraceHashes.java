@@ -26,8 +26,8 @@ public final class TraceHashes {
 
     static List<String> lines(int seeds) {
         List<String> lines = new ArrayList<>();
-        add(lines, "3+3", EmbeddedCluster.builder().masters(3).replicasPerMaster(1), seeds);
-        add(lines, "5+10", EmbeddedCluster.builder().masters(5).replicasPerMaster(2), seeds / 2);
+        add(lines, "3+3", EmbeddedCluster.builder().masters(3).replicas(1), seeds);
+        add(lines, "5+10", EmbeddedCluster.builder().masters(5).replicas(2), seeds / 2);
         return lines;
     }
 

@@ -29,7 +29,7 @@ class HtmlPageTest {
     @BeforeAll
     static void play() {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(7)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7)) {
             ClusterNode old = cluster.node(1);
             TimelineClient client = cluster.timeline().client("z1");
             cluster.clock().advance(Duration.ofMinutes(10));

@@ -40,9 +40,9 @@ final class JournalMessage {
 
     /** Why nothing can be counted; empty when it can. */
     static String forgotten(Journal journal) {
-        return journal.forgotten() == 0
+        return journal.droppedCount() == 0
                 ? ""
-                : "\nExpecting the journal to know all, but it has forgotten the first " + journal.forgotten()
+                : "\nExpecting the journal to know all, but it has forgotten the first " + journal.droppedCount()
                         + " entries: clear() it before what is to be counted";
     }
 }

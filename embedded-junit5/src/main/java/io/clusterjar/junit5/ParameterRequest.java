@@ -110,7 +110,7 @@ final class ParameterRequest {
         Optional<Master> master = parameter.findAnnotation(Master.class);
         if (master.isPresent()) {
             if (deployment() instanceof EmbeddedSentinel redis) {
-                return Optional.of(named(() -> redis.masterOf(master.get().value())));
+                return Optional.of(named(() -> redis.masterNamed(master.get().value())));
             }
             return Optional.of(named(() -> cluster("@Master", "ask for it with @Node(\"node-1\")")
                     .masterOf(master.get().value())));
@@ -129,7 +129,7 @@ final class ParameterRequest {
     }
 
     private static ClusterNode firstReplica(EmbeddedSentinel redis, String master) {
-        return redis.replicasOf(redis.masterOf(master)).stream()
+        return redis.replicasOf(redis.masterNamed(master)).stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(master + " has no running replica"));
     }

@@ -68,7 +68,7 @@ public final class RedisClusterExtension extends RegisteredExtension<EmbeddedClu
 
         /** How many replicas each master has, 0 or more. 0 by default. */
         public Builder replicas(int count) {
-            return with(cluster -> cluster.replicasPerMaster(count));
+            return with(cluster -> cluster.replicas(count));
         }
 
         /** After how long without an answer a node is suspected, 1 ms or more. 15 s by default. */

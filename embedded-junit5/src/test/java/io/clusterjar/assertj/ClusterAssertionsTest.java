@@ -160,6 +160,6 @@ class ClusterAssertionsTest {
     void shouldSpeakOfStandaloneRedisToo(EmbeddedRedis redis) {
         redis.await().replicated();
         assertThat(redis).hasReplicated().hasNoFaults().hasMasters(1).hasReplicas(1);
-        assertThat(redis.node(1)).isReplicaOf(redis.master());
+        assertThat(redis.node(1)).isReplicaOf(redis.initialMaster());
     }
 }

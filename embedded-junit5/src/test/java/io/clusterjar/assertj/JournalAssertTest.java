@@ -144,11 +144,11 @@ class JournalAssertTest {
         String large = "x".repeat(1000);
         String[] many = new String[101];
         java.util.Arrays.fill(many, large);
-        for (int i = 0; i < 400 && journal.forgotten() == 0; i++) {
+        for (int i = 0; i < 400 && journal.droppedCount() == 0; i++) {
             jedis.del(many);
         }
 
-        assertThat(journal.forgotten()).isPositive();
+        assertThat(journal.droppedCount()).isPositive();
         assertFailsToCount(() -> assertThat(journal).received("DEL").times(1));
         assertFailsToCount(() -> assertThat(journal).didNotReceive("GET"));
         journal.clear();

@@ -15,15 +15,14 @@ class NodesDownAssertionsTest {
             redis.nodes().forEach(ClusterNode::crash);
 
             assertThatThrownBy(new RedisAssert(redis)::hasReplicated).hasMessageContaining("all are down or paused");
-            assertThatThrownBy(() -> new NodeAssert(redis.master()).hasKeyCount(0))
+            assertThatThrownBy(() -> new NodeAssert(redis.initialMaster()).hasKeyCount(0))
                     .hasMessageContaining("but it is down");
         }
     }
 
     @Test
     void shouldFailWhenFailoverIsPending() {
-        try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().replicasPerMaster(1).startStepped(1)) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().replicas(1).startStepped(1)) {
             cluster.node(0).pause();
 
             assertThatThrownBy(new ClusterAssert(cluster)::hasConverged).isInstanceOf(AssertionError.class);
@@ -34,7 +33,7 @@ class NodesDownAssertionsTest {
     void shouldRefuseNodeWhenItBelongsToAnotherDeployment() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
                 EmbeddedRedis other = EmbeddedRedis.builder().startStepped(1)) {
-            assertThatThrownBy(() -> new JournalAssert(redis.journal()).node(other.master()))
+            assertThatThrownBy(() -> new JournalAssert(redis.journal()).node(other.initialMaster()))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }

@@ -70,7 +70,7 @@ abstract class ClientStory {
 
     @BeforeEach
     void start() {
-        cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
         ClusterNode first = cluster.node(0);
         client = patiently("connect", ClientStory::isTimeOut, () -> connect(first.host(), first.port()));
     }
@@ -184,7 +184,7 @@ abstract class ClientStory {
         try (Resharding way = cluster.reshard(MOVED_TAG).to(target, ReshardStep.OPENED)) {
             for (ReshardStep step : ReshardStep.values()) {
                 if (step != ReshardStep.OPENED) {
-                    way.goOn(step);
+                    way.advanceTo(step);
                 }
                 told.putAll(write(MOVED_TAG + step, 5));
                 assertReads(told);

@@ -131,18 +131,18 @@ class LifecycleTest {
     static class StoryCase {
         @BeforeAll
         static void load(EmbeddedRedis redis) {
-            redis.master().execute("SET", "chapter", "1");
+            redis.initialMaster().execute("SET", "chapter", "1");
         }
 
         @Test
         void a(EmbeddedRedis redis) {
-            assertThat(redis.master().execute("INCR", "chapter")).isEqualTo(2L);
+            assertThat(redis.initialMaster().execute("INCR", "chapter")).isEqualTo(2L);
         }
 
         @Test
         void b(EmbeddedRedis redis) {
             SEEN.add(redis);
-            assertThat(redis.master().execute("INCR", "chapter")).isEqualTo(3L);
+            assertThat(redis.initialMaster().execute("INCR", "chapter")).isEqualTo(3L);
         }
     }
 
@@ -299,13 +299,13 @@ class LifecycleTest {
         @BeforeAll
         static void load(EmbeddedRedis redis) {
             SEEN.add(redis);
-            redis.master().execute("MSET", "a", "1", "b", "1");
+            redis.initialMaster().execute("MSET", "a", "1", "b", "1");
         }
 
         @Test
         void reads(EmbeddedRedis redis) {
             SEEN.add(redis);
-            assertThat(redis.master().execute("INCR", key)).isEqualTo(2L);
+            assertThat(redis.initialMaster().execute("INCR", key)).isEqualTo(2L);
         }
     }
 
@@ -334,14 +334,14 @@ class LifecycleTest {
         @Test
         void a() {
             SEEN.add(redis);
-            redis.master().execute("SET", "a", "1");
+            redis.initialMaster().execute("SET", "a", "1");
         }
 
         @Test
         void b() {
             SEEN.add(redis);
-            redis.master().execute("SET", "b", "1");
-            assertThat(redis.master().keyCount()).isOne();
+            redis.initialMaster().execute("SET", "b", "1");
+            assertThat(redis.initialMaster().keyCount()).isOne();
         }
 
         @TestFactory
@@ -349,7 +349,7 @@ class LifecycleTest {
             return Stream.of("x", "y")
                     .map(key -> DynamicTest.dynamicTest(key, () -> {
                         SEEN.add(same);
-                        same.master().execute("SET", key, "1");
+                        same.initialMaster().execute("SET", key, "1");
                     }));
         }
     }

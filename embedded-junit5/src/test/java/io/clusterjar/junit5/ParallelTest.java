@@ -49,10 +49,10 @@ class ParallelTest {
     private static void use(EmbeddedRedis redis) throws InterruptedException {
         SEEN.add(redis);
         MOST.accumulateAndGet(RUNNING.incrementAndGet(), Math::max);
-        assertThat(redis.master().execute("INCR", "a")).isEqualTo(1L);
+        assertThat(redis.initialMaster().execute("INCR", "a")).isEqualTo(1L);
         meeting.countDown();
         meeting.await(5, TimeUnit.SECONDS);
-        assertThat(redis.master().execute("INCR", "a")).isEqualTo(2L);
+        assertThat(redis.initialMaster().execute("INCR", "a")).isEqualTo(2L);
         RUNNING.decrementAndGet();
     }
 

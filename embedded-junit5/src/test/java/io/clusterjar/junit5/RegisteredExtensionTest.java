@@ -143,7 +143,7 @@ class RegisteredExtensionTest {
         void repeated(EmbeddedRedis parameter) {
             SEEN.add(parameter);
             assertThat(redis.redis()).isSameAs(parameter);
-            assertThat(parameter.master().execute("INCR", "k")).isEqualTo(1L);
+            assertThat(parameter.initialMaster().execute("INCR", "k")).isEqualTo(1L);
         }
     }
 
@@ -185,12 +185,12 @@ class RegisteredExtensionTest {
 
         @BeforeAll
         static void load() {
-            REDIS.redis().master().execute("SET", "k", "41");
+            REDIS.redis().initialMaster().execute("SET", "k", "41");
         }
 
         @RepeatedTest(2)
         void counts() {
-            assertThat(REDIS.redis().master().execute("INCR", "k")).isEqualTo(1L);
+            assertThat(REDIS.redis().initialMaster().execute("INCR", "k")).isEqualTo(1L);
         }
     }
 
@@ -205,7 +205,7 @@ class RegisteredExtensionTest {
 
         @Test
         void counts() {
-            assertThat(REDIS.redis().master().execute("INCR", "k")).isEqualTo(1L);
+            assertThat(REDIS.redis().initialMaster().execute("INCR", "k")).isEqualTo(1L);
         }
     }
 
@@ -228,7 +228,7 @@ class RegisteredExtensionTest {
             cluster = ORDERS.cluster();
             ORDERS.cluster().node(0).execute("SET", "order", "1");
             throw new AssertionError(
-                    "on purpose, keys " + SESSIONS.redis().master().keyCount());
+                    "on purpose, keys " + SESSIONS.redis().initialMaster().keyCount());
         }
 
         @AfterAll

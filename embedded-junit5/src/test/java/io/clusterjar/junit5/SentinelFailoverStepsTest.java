@@ -49,7 +49,7 @@ class SentinelFailoverStepsTest {
     @BeforeEach
     void findMaster(EmbeddedSentinel deployment) {
         redis = deployment;
-        master = redis.masterOf(NAME);
+        master = redis.masterNamed(NAME);
     }
 
     @ParameterizedTest
@@ -112,7 +112,7 @@ class SentinelFailoverStepsTest {
     @Test
     void shouldRedirectOnlyWhenTheCrashedMasterOfThatNameHasASuccessor() {
         MasterSuccessor successor = new MasterSuccessor(redis, NAME, null);
-        ClusterNode other = redis.masterOf("carts");
+        ClusterNode other = redis.masterNamed("carts");
         redis.clock().freeze();
         master.crash();
         other.crash();
@@ -153,7 +153,7 @@ class SentinelFailoverStepsTest {
                     case CRASHED -> () -> true;
                     case SUBJECTIVELY_DOWN -> any(sentinel -> sentinel.suspects(master));
                     case OBJECTIVELY_DOWN -> any(sentinel -> sentinel.seesDown(NAME));
-                    case PROMOTED -> () -> redis.masterOf(NAME) != master;
+                    case PROMOTED -> () -> redis.masterNamed(NAME) != master;
                 };
         assertThat(redis.clock().advanceUntil(reached, Duration.ofMinutes(10))).isTrue();
         refresh.run();

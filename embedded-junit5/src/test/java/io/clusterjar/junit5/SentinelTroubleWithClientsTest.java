@@ -38,7 +38,7 @@ class SentinelTroubleWithClientsTest {
             StatefulRedisConnection<String, String> lettuce,
             RedissonClient redisson) {
         redis = deployment;
-        master = redis.masterOf("mymaster");
+        master = redis.masterNamed("mymaster");
         clients = Map.of(
                 "jedis", value -> jedis.set("jedis", value),
                 "lettuce", value -> lettuce.sync().set("lettuce", value),
@@ -56,7 +56,7 @@ class SentinelTroubleWithClientsTest {
     private void write(String name, String value) {
         redis.await().untilAsserted(() -> {
             clients.get(name).accept(value);
-            assertThat(redis.masterOf("mymaster").execute("GET", name)).isEqualTo(value);
+            assertThat(redis.masterNamed("mymaster").execute("GET", name)).isEqualTo(value);
         });
     }
 
@@ -114,7 +114,7 @@ class SentinelTroubleWithClientsTest {
         }
 
         allWrite("after");
-        assertThat(redis.masterOf("mymaster")).isEqualTo(master);
+        assertThat(redis.masterNamed("mymaster")).isEqualTo(master);
     }
 
     @Test

@@ -49,7 +49,7 @@ class SentinelWithClientsTest {
     @Test
     void shouldKnowSentinelsByTheirNames(EmbeddedSentinel redis, @Node("sentinel-1") SentinelNode sentinel) {
         assertThat(redis.sentinels()).hasSize(3).startsWith(sentinel);
-        assertThat(sentinel.masterOf("orders")).contains(redis.masterOf("orders"));
+        assertThat(sentinel.masterOf("orders")).contains(redis.masterNamed("orders"));
     }
 
     @Test

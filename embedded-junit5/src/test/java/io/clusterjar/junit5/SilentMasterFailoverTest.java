@@ -68,7 +68,7 @@ class SilentMasterFailoverTest {
             @View("minority") RedisCommands<String, String> lettuce,
             @View("minority") UnifiedJedis jedis,
             RedisCommands<String, String> majority) {
-        ClusterNode old = redis.masterOf(NAME);
+        ClusterNode old = redis.masterNamed(NAME);
         redis.clientView("minority").placeWith(old);
         jedis.set(KEY, "1");
         failOver(redis, NAME, Failure.ISOLATION);

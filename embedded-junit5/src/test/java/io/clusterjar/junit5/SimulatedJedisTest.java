@@ -44,7 +44,7 @@ class SimulatedJedisTest {
     }
 
     private static EmbeddedCluster stepped() {
-        return EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(5);
+        return EmbeddedCluster.builder().masters(3).replicas(1).startStepped(5);
     }
 
     @Test
@@ -55,7 +55,7 @@ class SimulatedJedisTest {
         for (int i = 0; i < 2; i++) {
             List<String> lines = new ArrayList<>();
             SeedResult result = Simulation.of(
-                            EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+                            EmbeddedCluster.builder().masters(3).replicas(1))
                     .duration(Duration.ofMinutes(2))
                     .endsWithThreads()
                     .workload(run -> {
@@ -270,10 +270,8 @@ class SimulatedJedisTest {
 
     @Test
     void shouldFindTheClusterByItsStartNodesWhenItKnewOnlyOthers() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(1)
-                        .replicasPerMaster(1)
-                        .startStepped(5);
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(1).replicas(1).startStepped(5);
                 RedisClusterClient jedis = SimulatedJedis.in(cluster).clusterClient()) {
             ClusterNode first = cluster.node(0);
             first.crash();

@@ -21,7 +21,7 @@ class StandaloneParametersTest {
     @Test
     void shouldHandOutTheMasterWithoutQualifier(
             EmbeddedRedis redis, ClusterNode master, @Node("node-2") ClusterNode replica) {
-        assertThat(master).isSameAs(redis.master());
+        assertThat(master).isSameAs(redis.initialMaster());
         assertThat(replica.master()).contains(master);
     }
 
@@ -59,7 +59,7 @@ class StandaloneParametersTest {
     void shouldLeaveTheFirstNodesToJUnitInAParameterizedTest(
             ClusterNode node, EmbeddedRedis redis, ClusterNode master) {
         assertThat(redis.nodes()).contains(node);
-        assertThat(master).isSameAs(redis.master());
+        assertThat(master).isSameAs(redis.initialMaster());
     }
 
     @Test

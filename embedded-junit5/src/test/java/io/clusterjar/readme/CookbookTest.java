@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-/** The recipes of docs/cookbook.md: they stand there as they are run here, over TCP and in virtual time. */
+/** The recipes of docs/guides/recipes.md: they stand there as they are run here, over TCP and in virtual time. */
 @Tag("once")
 class CookbookTest {
     private static final Path MODULE = Path.of("").toAbsolutePath();
@@ -65,7 +65,7 @@ class CookbookTest {
     }
 
     private static String page() throws IOException {
-        return Files.readString(MODULE.resolveSibling("docs/cookbook.md"));
+        return Files.readString(MODULE.resolveSibling("docs/guides/recipes.md"));
     }
 
     private static String read(String test) throws IOException {

@@ -15,7 +15,7 @@ import org.redisson.config.Config;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 
-/** What docs/clients.md shows, word for word; {@link OwnClientsTest} takes each through a fail-over. */
+/** What docs/guides/client-configuration.md shows, word for word; {@link OwnClientsTest} takes each through a fail-over. */
 final class OwnClients {
     private OwnClients() {}
 

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.redisson.api.RBucket;
 import org.redisson.api.RedissonClient;
 
-/** Clients as docs/clients.md sets them up get over the loss of a master. */
+/** Clients as docs/guides/client-configuration.md sets them up get over the loss of a master. */
 @RedisCluster(replicas = 1)
 class OwnClientsTest {
     private static final String KEY = "cart:42";
-    private static final Path PAGE = Path.of("").toAbsolutePath().resolveSibling("docs/clients.md");
+    private static final Path PAGE = Path.of("").toAbsolutePath().resolveSibling("docs/guides/client-configuration.md");
     private static final Pattern METHOD = Pattern.compile("    static .*?\n    }(?=\n)", Pattern.DOTALL);
 
     @Test

@@ -21,7 +21,7 @@ class ReadmeTest {
     void shouldShowTheSimulationsThatRunHereWhenItShowsOne() throws IOException {
         String test = read("VisitsTest");
         String body = test.substring(test.indexOf("    @SimulatedCluster"), test.lastIndexOf('}'));
-        assertThat(Files.readString(MODULE.resolveSibling("docs/simulation.md")))
+        assertThat(Files.readString(MODULE.resolveSibling("docs/getting-started/simulation.md")))
                 .contains(body.stripTrailing().stripIndent());
     }
 

@@ -34,7 +34,7 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** What docs/cookbook.md shows, word for word; {@link CookbookTest} runs it. */
+/** What docs/guides/recipes.md shows, word for word; {@link CookbookTest} runs it. */
 final class Recipes {
     private Recipes() {}
 
@@ -62,7 +62,7 @@ final class Recipes {
         try (Resharding way = cluster.reshard("cart:42").to(other, HALF_MOVED)) {
             assertEquals("book", jedis.get("{cart:42}:items")); // Jedis follows ASK
             assertThrows(JedisDataException.class, () -> jedis.mget("{cart:42}:items", "{cart:42}:total")); // TRYAGAIN
-            way.goOn(ALL_MOVED);
+            way.advanceTo(ALL_MOVED);
             assertEquals(List.of("book", "12"), jedis.mget("{cart:42}:items", "{cart:42}:total")); // ASK, each time
         }
         assertEquals(other, cluster.masterOf("cart:42")); // MOVED, once

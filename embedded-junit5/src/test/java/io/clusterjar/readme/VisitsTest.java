@@ -33,7 +33,7 @@ class VisitsTest {
 
     @Test
     void shouldKeepEveryPromiseOfACluster() {
-        Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1))
+        Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
                 .faults(FaultMix.standard())
                 .invariants(Invariants.all())
                 .seeds("1..50")

@@ -59,7 +59,7 @@ final class ApplicationRedis implements ApplicationContextInitializer<Configurab
             return masters == null
                     ? told(EmbeddedRedis.builder().replicas(wanted.replicas()), wanted)
                             .start()
-                    : told(EmbeddedCluster.builder().masters(masters).replicasPerMaster(wanted.replicas()), wanted)
+                    : told(EmbeddedCluster.builder().masters(masters).replicas(wanted.replicas()), wanted)
                             .start();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("properties " + PREFIX + ".*: " + e.getMessage(), e);

@@ -14,7 +14,7 @@ class SpringPageTest {
     @Test
     void shouldShowTheTestThatRunsHere() throws IOException {
         String test = Files.readString(MODULE.resolve("src/test/java/io/clusterjar/readme/CartServiceTest.java"));
-        assertThat(Files.readString(MODULE.resolveSibling("docs/spring.md")))
+        assertThat(Files.readString(MODULE.resolveSibling("docs/getting-started/spring-boot.md")))
                 .contains(test.substring(test.indexOf("import static")));
     }
 }

@@ -104,7 +104,7 @@ class ApplicationRedisTest {
             SimpleMeterRegistry registry = new SimpleMeterRegistry();
             new NodeMeters(redis).bindTo(registry);
             FunctionTimer commands = registry.get("clusterjar.commands").functionTimer();
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             for (int i = 0; i < 10; i++) {
                 node.execute("INCR", "a");
             }

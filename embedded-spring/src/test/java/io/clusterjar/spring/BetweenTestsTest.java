@@ -153,7 +153,7 @@ class BetweenTestsTest {
     void shouldKeepTheKeysOfOthersWhenNobodyAllowsMore() throws Exception {
         try (EmbeddedRedis theirs =
                 EmbeddedRedis.builder().engine(NodeEngine.EMBEDDED).start()) {
-            theirs.master().execute("SET", KEY, "theirs");
+            theirs.initialMaster().execute("SET", KEY, "theirs");
             OnServersOfOthers.address = theirs.node(0).address();
             TestContextManager manager = new TestContextManager(Guest.class);
             Guest instance = new Guest();
@@ -162,7 +162,7 @@ class BetweenTestsTest {
 
             manager.beforeTestMethod(instance, Guest.class.getDeclaredMethod("test"));
 
-            assertThat(theirs.master().execute("GET", KEY)).isEqualTo("theirs");
+            assertThat(theirs.initialMaster().execute("GET", KEY)).isEqualTo("theirs");
             manager.afterTestClass(); // closes the context before these servers
         }
     }

@@ -77,7 +77,7 @@ class GentleFailoverTest {
         @Test
         void shouldReadWhenOnlyTheLeaderKnowsTheNewMaster(
                 @Autowired EmbeddedSentinel deployment, @Autowired StringRedisTemplate redis) {
-            ClusterNode master = deployment.masterOf("mymaster");
+            ClusterNode master = deployment.masterNamed("mymaster");
             redis.opsForValue().set(KEY, "book");
             deployment.await().replicated();
             deployment.clock().freeze();

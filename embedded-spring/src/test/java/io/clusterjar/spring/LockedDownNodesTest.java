@@ -25,7 +25,7 @@ class LockedDownNodesTest {
         try (EmbeddedRedis redis = start()) {
             MeterRegistry registry = new SimpleMeterRegistry();
             new NodeMeters(redis).bindTo(registry);
-            redis.master().execute("SET", "k", "v");
+            redis.initialMaster().execute("SET", "k", "v");
 
             assertThat(registry.get("clusterjar.memory.used").gauge().value()).isPositive();
             assertThat(registry.get("clusterjar.commands").functionTimer().count())

@@ -33,7 +33,7 @@ class ReleasedPropertiesTest {
 
             assertThat(redis.addresses()).containsExactly("127.0.0.1:" + port);
             assertThat(redis.password()).isEqualTo("secret");
-            assertThat(redis.master().execute("CONFIG", "GET", "maxmemory-policy"))
+            assertThat(redis.initialMaster().execute("CONFIG", "GET", "maxmemory-policy"))
                     .isEqualTo(List.of("maxmemory-policy", "allkeys-lru"));
             assertThat(directory.resolve("node-1")).isDirectory();
             assertThat(environment.getProperty("spring.data.redis.host")).isEqualTo("127.0.0.1");

@@ -48,7 +48,7 @@ class SentinelTest {
     void shouldGoOnWithTheSameTemplateWhenTheMasterCrashes() {
         deployment.await().untilAsserted(() -> redis.opsForValue().set("order:1", "book"));
         deployment.await().replicated();
-        ClusterNode old = deployment.masterOf("orders");
+        ClusterNode old = deployment.masterNamed("orders");
 
         old.crash();
         ClusterNode next = deployment.await().fastForward().masterOf("orders").isNot(old);
@@ -61,13 +61,13 @@ class SentinelTest {
     void shouldGoOnAfterWhatHappensToSentinels() {
         deployment.healAll();
         deployment.await().fastForward().converged();
-        ClusterNode master = deployment.masterOf("orders");
+        ClusterNode master = deployment.masterNamed("orders");
         for (int i = 0; i < 3; i++) {
             deployment.network().isolate(master, Cut.RESET).close(); // its link flaps
             deployment.clock().advance(Duration.ofSeconds(1));
         }
         write("after flaps");
-        assertThat(deployment.masterOf("orders")).isEqualTo(master);
+        assertThat(deployment.masterNamed("orders")).isEqualTo(master);
 
         List<SentinelNode> lost = deployment.sentinels().subList(1, 3);
         lost.forEach(SentinelNode::crash);
@@ -91,7 +91,8 @@ class SentinelTest {
     private void write(String value) {
         deployment.await().untilAsserted(() -> {
             redis.opsForValue().set("order:2", value);
-            assertThat(deployment.masterOf("orders").execute("GET", "order:2")).isEqualTo(value);
+            assertThat(deployment.masterNamed("orders").execute("GET", "order:2"))
+                    .isEqualTo(value);
         });
     }
 }

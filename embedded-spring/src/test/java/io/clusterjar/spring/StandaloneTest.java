@@ -35,7 +35,8 @@ class StandaloneTest {
         redis.opsForValue().set("greeting", "hello");
 
         assertThat(redis.opsForValue().get("greeting")).isEqualTo("hello");
-        assertThat(deployment.master().execute("INFO", "keyspace").toString()).contains("db3:keys=1");
+        assertThat(deployment.initialMaster().execute("INFO", "keyspace").toString())
+                .contains("db3:keys=1");
         deployment.await().replicated();
     }
 
@@ -43,7 +44,8 @@ class StandaloneTest {
     void shouldReplaceTheAddressesOfTheApplication(
             @Value("${spring.data.redis.host}:${spring.data.redis.port}") String address,
             @Value("${spring.data.redis.url}") String url) {
-        assertThat(address).isEqualTo(deployment.master().address());
-        assertThat(url).isEqualTo("redis://:secret@" + deployment.master().address() + "/3");
+        assertThat(address).isEqualTo(deployment.initialMaster().address());
+        assertThat(url)
+                .isEqualTo("redis://:secret@" + deployment.initialMaster().address() + "/3");
     }
 }

@@ -145,7 +145,7 @@ class TurnoverTest {
 
         @RepeatedTest(3)
         void shouldBeginAnewWhenTheMasterWasLostBefore() {
-            ClusterNode master = deployment.masterOf("mymaster");
+            ClusterNode master = deployment.masterNamed("mymaster");
             assertThat(master).isSameAs(deployment.node(0));
             assertThat(redis.opsForValue().get(KEY)).isNull();
             redis.opsForValue().set(KEY, "book");

@@ -41,7 +41,7 @@ final class EdgeBox implements AutoCloseable {
                 .storage(ChronicleStorage.at(directory.resolve("copy")).expecting(1_000_000, 200))
                 .start();
         try {
-            copy.master().execute("REPLICAOF", centre.getHost(), Integer.toString(centre.getPort()));
+            copy.initialMaster().execute("REPLICAOF", centre.getHost(), Integer.toString(centre.getPort()));
             box = EmbeddedRedis.builder()
                     .name("box")
                     .storage(ChronicleStorage.at(directory.resolve("box")).expecting(100_000, 200))
@@ -51,31 +51,32 @@ final class EdgeBox implements AutoCloseable {
             copy.close();
             throw e;
         }
-        courier = new Courier(box.master().client(), centre, EVENTS + ":" + name);
+        courier = new Courier(box.initialMaster().client(), centre, EVENTS + ":" + name);
         courier.start();
     }
 
     /** What the centre had under {@code key} when the link was up last, or null. */
     @Nullable
     String read(String key) {
-        return (String) copy.master().execute("GET", key);
+        return (String) copy.initialMaster().execute("GET", key);
     }
 
     /** Whether the link is up and the copy complete. */
     boolean isInSync() {
-        return String.valueOf(copy.master().execute("INFO", "replication")).contains("master_link_status:up");
+        return String.valueOf(copy.initialMaster().execute("INFO", "replication"))
+                .contains("master_link_status:up");
     }
 
     /** Notes an event; its id. Should the machine lose its power now, it is sent all the same. */
     String tell(Map<String, String> event) {
         List<String> words = new ArrayList<>(List.of("XADD", EVENTS, "*"));
         event.forEach((field, value) -> words.addAll(List.of(field, value)));
-        return Objects.toString(box.master().execute(words.toArray(String[]::new)));
+        return Objects.toString(box.initialMaster().execute(words.toArray(String[]::new)));
     }
 
     /** How many events are not at the centre yet. */
     long waiting() {
-        return box.master().execute("XLEN", EVENTS) instanceof Long count ? count : 0;
+        return box.initialMaster().execute("XLEN", EVENTS) instanceof Long count ? count : 0;
     }
 
     /** Where others on this machine find the copy. */

@@ -76,11 +76,8 @@ final class Failover {
 
     /** Plays it once. */
     static Outcome play(boolean cutReplicationFirst, PrintStream out) {
-        try (var cluster = EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(1)
-                        .seed(1)
-                        .start();
+        try (var cluster =
+                        EmbeddedCluster.builder().masters(3).replicas(1).seed(1).start();
                 RedisClusterClient client = ClusterClients.impatient(cluster.addresses())) {
             cluster.clock().freeze();
             Story story = new Story(out, cluster.clock());

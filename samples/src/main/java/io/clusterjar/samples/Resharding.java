@@ -67,10 +67,7 @@ final class Resharding {
 
     /** Plays it once. */
     static Outcome play(PrintStream out) {
-        try (var cluster = EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(1)
-                        .start();
+        try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
                 RedisClusterClient client = ClusterClients.patient(cluster.addresses())) {
             Story story = new Story(out, cluster.clock());
             ClusterNode source = cluster.node(0);

@@ -73,7 +73,7 @@ final class Scale {
     static ScalePoint measure(int nodes) {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(nodes / 2)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(ScalePoint.NODE_TIMEOUT)
                 .startStepped(SEED)) {
             return new Scale(cluster).measureAt(nodes);

@@ -25,7 +25,7 @@ final class SentinelWalk {
                 .startStepped(SEED)) {
             Story story = new Story(out, redis.clock());
             redis.listen((sentinel, event, message) -> story.say("%s  %s %s", sentinel, event, message));
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
             story.say("%s is master; it crashes", old);
             old.crash();
             ClusterNode next = redis.await().fastForward().masterOf("mymaster").isNot(old);

@@ -70,8 +70,7 @@ final class Serve {
                         .start();
             }
             return configured(
-                            EmbeddedCluster.builder().masters(options.masters()).replicasPerMaster(options.replicas()),
-                            options)
+                            EmbeddedCluster.builder().masters(options.masters()).replicas(options.replicas()), options)
                     .start();
         } catch (IllegalArgumentException | UncheckedIOException e) {
             throw new UsageException(firstLine(e));
@@ -154,7 +153,7 @@ final class Serve {
         if (node.deployment() instanceof EmbeddedSentinel redis) {
             return "master "
                     + options.sentinel().stream()
-                            .filter(name -> redis.masterOf(name) == node)
+                            .filter(name -> redis.masterNamed(name) == node)
                             .collect(Collectors.joining(" "));
         }
         return !(node.deployment() instanceof EmbeddedCluster)

@@ -111,7 +111,7 @@ final class SplitBrain {
     static Outcome play(int minReplicasToWrite, PrintStream out) {
         try (var cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .minReplicasToWrite(minReplicasToWrite)
                 .seed(1)
                 .start()) {

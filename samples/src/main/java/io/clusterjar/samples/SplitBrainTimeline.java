@@ -53,7 +53,7 @@ final class SplitBrainTimeline {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .name("split brain")
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .startStepped(SEED)) {
             Outcome outcome = new SplitBrainTimeline(cluster).playTo(page);
             out.print(cluster.timeline().ascii(130));
@@ -65,7 +65,7 @@ final class SplitBrainTimeline {
     /** Plays it and writes the page. */
     static Outcome play(Path page) {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(SEED)) {
+                EmbeddedCluster.builder().masters(3).replicas(1).startStepped(SEED)) {
             return new SplitBrainTimeline(cluster).playTo(page);
         }
     }

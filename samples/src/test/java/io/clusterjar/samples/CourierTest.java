@@ -23,8 +23,8 @@ class CourierTest {
                 LocalClient here = box.client();
                 Fault full = centre.when(command("XADD").nth(3))
                         .answerError("OOM command not allowed when used memory > 'maxmemory'.");
-                Courier courier =
-                        new Courier(box.master().client(), new HostAndPort("127.0.0.1", centre.port()), "events:box")) {
+                Courier courier = new Courier(
+                        box.initialMaster().client(), new HostAndPort("127.0.0.1", centre.port()), "events:box")) {
             for (int i = 1; i <= 6; i++) {
                 here.execute("XADD", EdgeBox.EVENTS, i + "-1", "number", "" + i);
             }
@@ -46,8 +46,8 @@ class CourierTest {
                 LocalClient there = centre.client();
                 LocalClient here = box.client();
                 RequestFault busy = box.when(command("XRANGE").nth(1)).answerError(RedisError.BUSY);
-                Courier courier =
-                        new Courier(box.master().client(), new HostAndPort("127.0.0.1", centre.port()), "events:box")) {
+                Courier courier = new Courier(
+                        box.initialMaster().client(), new HostAndPort("127.0.0.1", centre.port()), "events:box")) {
             byte[][] event = SafeEncoder.encodeMany("XADD", EdgeBox.EVENTS, "1-1", "name", "");
             event[4] = new byte[] {(byte) 0xe9};
             here.executeBytes(event);

@@ -137,7 +137,7 @@ class EdgeTest {
             there.set("price", "5");
             int number = 0;
             for (int life = 0; life < 3; life++) {
-                Fault cut = centre.network().isolate(centre.master(), Cut.RESET);
+                Fault cut = centre.network().isolate(centre.initialMaster(), Cut.RESET);
                 try (Box box = new Box(centre.port())) {
                     if (life > 0) {
                         assertThat(box.copy.get("price")).as("without the link").isEqualTo("5");

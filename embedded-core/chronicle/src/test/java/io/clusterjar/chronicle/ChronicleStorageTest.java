@@ -64,8 +64,8 @@ class ChronicleStorageTest {
             assertThat(file("ended-in-order")).doesNotExist();
             assertThat(redis.client().execute("DEBUG", "DIGEST")).isEqualTo(digest);
             assertWhole(redis);
-            redis.master().stop();
-            redis.master().restart();
+            redis.initialMaster().stop();
+            redis.initialMaster().restart();
             assertWhole(redis);
         }
     }
@@ -100,7 +100,7 @@ class ChronicleStorageTest {
                 assertThat(String.valueOf(redis.client().execute("INFO", "stats")))
                         .contains("sync_full:1\r\n", "sync_partial_ok:" + life + "\r\n");
                 assertThat(redis.node(1).execute("DEBUG", "DIGEST"))
-                        .isEqualTo(redis.master().execute("DEBUG", "DIGEST"));
+                        .isEqualTo(redis.initialMaster().execute("DEBUG", "DIGEST"));
             }
         }
     }
@@ -109,8 +109,8 @@ class ChronicleStorageTest {
     void shouldHaveEverythingWhenItsNodeWasKilled() {
         try (EmbeddedRedis redis = start()) {
             fill(redis);
-            redis.master().crash();
-            redis.master().restart();
+            redis.initialMaster().crash();
+            redis.initialMaster().restart();
             assertWhole(redis);
         }
     }
@@ -119,10 +119,10 @@ class ChronicleStorageTest {
     void shouldHaveWhatWasSavedLastWhenItWasKilledAndKeepsNoLog() {
         EmbeddedRedisBuilder builder = Diary.node(directory).config("appendonly", "no");
         try (EmbeddedRedis redis = builder.start()) {
-            redis.master().execute("SET", "k", "closed");
+            redis.initialMaster().execute("SET", "k", "closed");
         }
         try (EmbeddedRedis redis = builder.start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             assertThat(node.execute("GET", "k")).isEqualTo("closed");
             node.execute("SET", "k", "saved");
             node.execute("SAVE");
@@ -138,16 +138,16 @@ class ChronicleStorageTest {
     @Test
     void shouldHaveWhatWasSavedLastWhenItKeepsNoLogAnyMore() {
         try (EmbeddedRedis redis = start()) {
-            redis.master().execute("SET", "k", "closed");
+            redis.initialMaster().execute("SET", "k", "closed");
         }
         try (EmbeddedRedis redis = start()) {
-            redis.master().execute("SET", "k", "saved");
-            redis.master().execute("SAVE");
-            redis.master().crash();
+            redis.initialMaster().execute("SET", "k", "saved");
+            redis.initialMaster().execute("SAVE");
+            redis.initialMaster().crash();
         }
         try (EmbeddedRedis redis =
                 Diary.node(directory).config("appendonly", "no").start()) {
-            assertThat(redis.master().execute("GET", "k")).isEqualTo("saved");
+            assertThat(redis.initialMaster().execute("GET", "k")).isEqualTo("saved");
         }
     }
 
@@ -155,10 +155,10 @@ class ChronicleStorageTest {
     void shouldHaveItsCheckpointWhenWhatWasSavedSinceIsGone() throws IOException {
         EmbeddedRedisBuilder builder = Diary.node(directory).config("appendonly", "no");
         try (EmbeddedRedis redis = builder.start()) {
-            redis.master().execute("SET", "k", "closed");
+            redis.initialMaster().execute("SET", "k", "closed");
         }
         try (EmbeddedRedis redis = builder.start()) {
-            ClusterNode node = redis.master();
+            ClusterNode node = redis.initialMaster();
             node.execute("SAVE");
             Files.delete(directory.resolve("node-1/dump.rdb")); // it was moved to where backups are
             node.crash();
@@ -171,27 +171,27 @@ class ChronicleStorageTest {
     void shouldHaveAllOfAScriptOrNothingWhenItEndedMeanwhile() throws Exception {
         String script = "for i = 1, tonumber(ARGV[1]) do redis.call('SET', i, i) end";
         try (EmbeddedRedis redis = start();
-                LocalClient client = redis.master().client();
-                LocalClient other = redis.master().client()) {
+                LocalClient client = redis.initialMaster().client();
+                LocalClient other = redis.initialMaster().client()) {
             client.execute("SET", "before", "1");
             client.execute("CONFIG", "SET", "busy-reply-threshold", "1");
             CompletableFuture<Object> ended =
                     CompletableFuture.supplyAsync(() -> client.execute("EVAL", script, "0", "10000000"));
-            redis.await().until("the script writes", () -> redis.master().keyCount() > 1);
+            redis.await().until("the script writes", () -> redis.initialMaster().keyCount() > 1);
             assertThatThrownBy(() -> other.execute("SHUTDOWN", "NOSAVE")).isNotNull();
             ended.handle((reply, failure) -> "it is over").get();
-            redis.master().restart();
-            assertThat(redis.master().execute("KEYS", "*")).isEqualTo(List.of("before"));
+            redis.initialMaster().restart();
+            assertThat(redis.initialMaster().execute("KEYS", "*")).isEqualTo(List.of("before"));
         }
         CompletableFuture<Object> ended;
         try (EmbeddedRedis redis = start()) {
-            LocalClient client = redis.master().client();
+            LocalClient client = redis.initialMaster().client();
             ended = CompletableFuture.supplyAsync(() -> client.execute("EVAL", script, "0", "50000"));
-            redis.await().until("the script writes", () -> redis.master().keyCount() > 1);
+            redis.await().until("the script writes", () -> redis.initialMaster().keyCount() > 1);
         }
         ended.handle((reply, failure) -> "it is over").get();
         try (EmbeddedRedis redis = start()) {
-            assertThat(redis.master().execute("DBSIZE")).isEqualTo(50_001L);
+            assertThat(redis.initialMaster().execute("DBSIZE")).isEqualTo(50_001L);
         }
     }
 
@@ -230,7 +230,7 @@ class ChronicleStorageTest {
     void shouldHaveEverythingWhenItsLogCouldNotBeOpenedOnce() throws IOException {
         try (EmbeddedRedis redis = start()) {
             fill(redis);
-            redis.master().crash();
+            redis.initialMaster().crash();
         }
         Path log = file("appendonlydir");
         Path base;
@@ -253,8 +253,8 @@ class ChronicleStorageTest {
             redis.node(0)
                     .execute(
                             "REPLICAOF",
-                            master.master().host(),
-                            Integer.toString(master.master().port()));
+                            master.initialMaster().host(),
+                            Integer.toString(master.initialMaster().port()));
             redis.await()
                     .until("it is in sync", () -> String.valueOf(redis.node(0).execute("INFO", "replication"))
                             .contains("master_link_status:up"));

@@ -111,7 +111,7 @@ class KilledTest {
                 }
                 digest = Diary.digest(client);
                 if (round % 2 == 0) {
-                    redis.master().crash(); // and another way to end
+                    redis.initialMaster().crash(); // and another way to end
                 }
             }
         }

@@ -38,7 +38,7 @@ class SentinelProcessTest {
                 .password("W\u00f6rter")
                 .engine(NodeEngine.EMBEDDED)
                 .start()) {
-            ClusterNode master = redis.master();
+            ClusterNode master = redis.initialMaster();
             ClusterNode replica = redis.replicas().get(0);
             Path file = write(
                     "# kept",
@@ -88,7 +88,7 @@ class SentinelProcessTest {
                 EmbeddedRedis.builder().replicas(1).engine(NodeEngine.EMBEDDED).start()) {
             write(
                     "port " + port,
-                    "sentinel monitor cart 127.0.0.1 " + redis.master().port() + " 1",
+                    "sentinel monitor cart 127.0.0.1 " + redis.initialMaster().port() + " 1",
                     "sentinel known-replica cart 127.0.0.1 "
                             + redis.replicas().get(0).port());
             try (ServerProcess sentinel = ServerProcess.start(directory, "watch.conf", "--sentinel")

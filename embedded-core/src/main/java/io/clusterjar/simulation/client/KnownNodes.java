@@ -23,7 +23,7 @@ final class KnownNodes {
     KnownNodes(RedisDeployment deployment) {
         this.deployment = deployment;
         if (deployment instanceof EmbeddedRedis redis) {
-            nodes.add(new Address(redis.master().host(), redis.port())); // nobody tells it of others
+            nodes.add(new Address(redis.initialMaster().host(), redis.port())); // nobody tells it of others
         } else if (deployment instanceof EmbeddedSentinel) {
             nodes.add(addressOf(deployment.node(0))); // the sentinels tell it of others
         } else {

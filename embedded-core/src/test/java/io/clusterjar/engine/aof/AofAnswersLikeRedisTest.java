@@ -61,8 +61,9 @@ class AofAnswersLikeRedisTest {
         try (RealRedis redis = RealRedis.start("--enable-debug-command", "yes");
                 RespClient theirs = redis.connect();
                 EmbeddedRedis embedded = EmbeddedRedis.builder().start();
-                RespClient ours = new RespClient(
-                        new Socket(embedded.master().host(), embedded.master().port()))) {
+                RespClient ours = new RespClient(new Socket(
+                        embedded.initialMaster().host(),
+                        embedded.initialMaster().port()))) {
             assertThat(answers(ours)).isEqualTo(answers(theirs));
         }
     }
@@ -72,8 +73,9 @@ class AofAnswersLikeRedisTest {
         try (RealRedis redis = RealRedis.start("--enable-debug-command", "yes");
                 RespClient theirs = redis.connect();
                 EmbeddedRedis embedded = EmbeddedRedis.builder().start();
-                RespClient ours = new RespClient(
-                        new Socket(embedded.master().host(), embedded.master().port()))) {
+                RespClient ours = new RespClient(new Socket(
+                        embedded.initialMaster().host(),
+                        embedded.initialMaster().port()))) {
             for (RespClient client : List.of(theirs, ours)) {
                 for (String request :
                         List.of("SET a 0", "MULTI", "INCR a", "CONFIG SET appendonly yes", "INCR a", "EXEC")) {
@@ -103,8 +105,9 @@ class AofAnswersLikeRedisTest {
         try (RealRedis redis = RealRedis.start("--enable-debug-command", "yes", "--dir", there.toString());
                 RespClient theirs = redis.connect();
                 EmbeddedRedis embedded = EmbeddedRedis.builder().directory(here).start();
-                RespClient ours = new RespClient(
-                        new Socket(embedded.master().host(), embedded.master().port()))) {
+                RespClient ours = new RespClient(new Socket(
+                        embedded.initialMaster().host(),
+                        embedded.initialMaster().port()))) {
             for (String request : script.split("; ")) {
                 assertThat(ours.call(request.split(" "))).isEqualTo(theirs.call(request.split(" ")));
                 settled(ours);

@@ -42,7 +42,8 @@ class AofLikeRedisTest {
     }
 
     private static RespClient connect(EmbeddedRedis redis) throws IOException {
-        return new RespClient(new Socket(redis.master().host(), redis.master().port()));
+        return new RespClient(
+                new Socket(redis.initialMaster().host(), redis.initialMaster().port()));
     }
 
     /** Writes of every kind, before and after a rewriting; what the data look like then. */

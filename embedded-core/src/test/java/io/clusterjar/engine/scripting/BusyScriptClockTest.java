@@ -46,7 +46,7 @@ class BusyScriptClockTest {
         client.send(Words.utf8(request));
         deployment.await().until("the script starts", () -> Stream.concat(
                         journal.waiting().stream(), journal.entries().stream())
-                .anyMatch(entry -> entry.words().get(0).equals(request[0])));
+                .anyMatch(entry -> entry.arguments().get(0).equals(request[0])));
         return client;
     }
 
@@ -61,7 +61,7 @@ class BusyScriptClockTest {
     @ValueSource(strings = {ENDLESS, ENDLESS_WITH_CALLS})
     void shouldFailOverBySentinelWhenFastForwardPassesAnUnkillableScript(String loop) throws IOException {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder().start()) {
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
             try (RespClient client = start(redis, old, "EVAL", "redis.call('SET', 'k', 1) " + loop, "0")) {
                 ClusterNode next =
                         redis.await().fastForward().masterOf("mymaster").isNot(old);
@@ -77,7 +77,7 @@ class BusyScriptClockTest {
     @Test
     void shouldAnswerBusyWhenTheSpeedIsRaisedDuringAFunction() throws IOException {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder().start()) {
-            ClusterNode master = redis.masterOf("mymaster");
+            ClusterNode master = redis.masterNamed("mymaster");
             master.execute(
                     "FUNCTION", "LOAD", "#!lua name=lib\nredis.register_function('f', function() " + ENDLESS + " end)");
             master.execute("CONFIG", "SET", THRESHOLD, "20000");
@@ -135,12 +135,12 @@ class BusyScriptClockTest {
     void shouldNotFailOverWhenTheClockIsAdvancedDuringAnOrdinaryScript() throws IOException {
         try (EmbeddedSentinel redis =
                 EmbeddedSentinel.builder().downAfter(Duration.ofSeconds(5)).start()) {
-            ClusterNode master = redis.masterOf("mymaster");
+            ClusterNode master = redis.masterNamed("mymaster");
             try (RespClient client = start(redis, master, "EVAL", ORDINARY, "0")) {
                 redis.clock().advance(Duration.ofMinutes(1));
 
                 assertThat(new String(client.read())).isEqualTo(":1\r\n");
-                assertThat(redis.masterOf("mymaster")).isSameAs(master);
+                assertThat(redis.masterNamed("mymaster")).isSameAs(master);
                 assertThat((String) master.execute("INFO", "errorstats")).doesNotContain("BUSY");
             }
         }
@@ -181,10 +181,8 @@ class BusyScriptClockTest {
 
     @Test
     void shouldServeAgainWhenAClusterIsResetDuringAScript() throws IOException {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                        .masters(3)
-                        .replicasPerMaster(1)
-                        .start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(3).replicas(1).start();
                 RespClient client = start(
                         cluster, cluster.masterOf("k"), "EVAL", "redis.call('SET', 'k', 1) " + ENDLESS, "1", "k")) {
             cluster.clock().advance(Duration.ofMillis(200)); // defers the cluster cron
@@ -230,7 +228,7 @@ class BusyScriptClockTest {
     void shouldFailOverInAClusterOnlyWhenTheThresholdExceedsTheNodeTimeout(int thresholdMs) {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(Duration.ofSeconds(5))
                 .config(THRESHOLD, Integer.toString(thresholdMs))
                 .startStepped(1)) {

@@ -90,7 +90,7 @@ class DebuggerTest {
     @Test
     void shouldHoldAllClientsOfTheNodeWhenSynchronousAndKeepWhatTheScriptDid() throws Exception {
         try (EmbeddedCluster cluster =
-                EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start()) {
+                EmbeddedCluster.builder().masters(3).replicas(1).start()) {
             ClusterNode node = cluster.masterOf("k");
             try (RespClient debugger = debug(node.port(), "sync", WRITES);
                     RespClient other = connect(node.port())) {
@@ -138,7 +138,7 @@ class DebuggerTest {
                             "* Stopped at 1, stop reason = step over",
                             "\"by the script\"",
                             "(Lua debugging session ended -- dataset changes rolled back)");
-            assertThat(redis.master().execute("EXISTS", "k")).isEqualTo(0L);
+            assertThat(redis.initialMaster().execute("EXISTS", "k")).isEqualTo(0L);
         }
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class SimulatedClientTest {
     private final EmbeddedCluster cluster =
-            EmbeddedCluster.builder().masters(3).replicasPerMaster(1).startStepped(7);
+            EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7);
     private final SimulatedClient client = SimulatedClient.of(cluster, "c1");
 
     @AfterEach
@@ -282,7 +282,7 @@ class SimulatedClientTest {
             SimulatedClient asking = SimulatedClient.of(redis, "c1");
             asking.set("k", "v");
             redis.await().replicated();
-            ClusterNode old = redis.masterOf("mymaster");
+            ClusterNode old = redis.masterNamed("mymaster");
 
             Fault crash = old.crash();
             redis.clock().advance(Duration.ofMillis(10)); // it hears of the end of its connection
@@ -293,8 +293,8 @@ class SimulatedClientTest {
             redis.await().converged();
             asking.set("k", "new");
 
-            assertThat(redis.masterOf("mymaster").execute("GET", "k")).isEqualTo("new");
-            assertThat(redis.masterOf("orders").keyCount()).isZero();
+            assertThat(redis.masterNamed("mymaster").execute("GET", "k")).isEqualTo("new");
+            assertThat(redis.masterNamed("orders").keyCount()).isZero();
         }
     }
 

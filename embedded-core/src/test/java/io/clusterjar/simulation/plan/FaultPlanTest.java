@@ -180,7 +180,7 @@ class FaultPlanTest {
     void shouldRefuseWhenAPlanNamesANodeThatIsNotThere(String fault, String why) {
         FaultPlan plan = FaultPlan.parse("@1+1 crash node-1; @5+5 " + fault);
         Simulation simulation =
-                Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1));
+                Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1));
 
         assertThatThrownBy(() -> simulation.faults(plan))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -197,12 +197,12 @@ class FaultPlanTest {
     void shouldRefuseWhenAGroupCanNeverHaveAnybody(String fault, int masters, int replicas) {
         FaultPlan plan = FaultPlan.parse("@5+5 " + fault);
         Simulation simulation =
-                Simulation.of(EmbeddedCluster.builder().masters(masters).replicasPerMaster(replicas));
+                Simulation.of(EmbeddedCluster.builder().masters(masters).replicas(replicas));
 
         assertThatThrownBy(() -> simulation.faults(plan))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(fault.substring(6) + " finds nobody");
-        Simulation.of(EmbeddedCluster.builder().masters(3).replicasPerMaster(1)).faults(plan);
+        Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1)).faults(plan);
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ class OrderTest {
     private static EmbeddedCluster cluster() {
         return EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(Duration.ofSeconds(2))
                 .startStepped(1);
     }

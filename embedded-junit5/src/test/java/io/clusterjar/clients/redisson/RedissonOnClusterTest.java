@@ -30,7 +30,7 @@ class RedissonOnClusterTest
 
     @BeforeAll
     void start() {
-        cluster = EmbeddedCluster.builder().masters(3).replicasPerMaster(1).start();
+        cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
         redisson = RedissonClients.of(cluster, Duration.ofMillis(1_500), ReadMode.MASTER);
     }
 

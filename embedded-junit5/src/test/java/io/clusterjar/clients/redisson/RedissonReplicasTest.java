@@ -36,7 +36,7 @@ class RedissonReplicasTest implements RedissonStage {
     void start() {
         cluster = EmbeddedCluster.builder()
                 .masters(3)
-                .replicasPerMaster(1)
+                .replicas(1)
                 .nodeTimeout(Duration.ofSeconds(1))
                 .start();
         redisson = RedissonClients.of(cluster, Duration.ofSeconds(9), ReadMode.SLAVE);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * it, and read from there, what each of them takes, and how long the node takes to open, after an end in order and after a crash.
  *
  * <p>{@code java -Xmx512m -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.ChronicleSpeed [values]
- * [bytes of each] [directory] [bytes on the heap]}, with the flags of docs/edge.md.
+ * [bytes of each] [directory] [bytes on the heap]}, with the flags of docs/getting-started/edge.md.
  */
 public final class ChronicleSpeed {
     private static final int VALUES = 1_000_000;
@@ -112,7 +112,7 @@ public final class ChronicleSpeed {
             if (crashed) {
                 try (EmbeddedRedis redis = start(storage)) {
                     redis.client().set("another", "value " + i);
-                    redis.master().crash();
+                    redis.initialMaster().crash();
                 }
             }
             UsedHeap.usedBytes(); // the garbage of the life before is not this one's

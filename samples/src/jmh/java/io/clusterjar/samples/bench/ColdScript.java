@@ -13,9 +13,9 @@ public final class ColdScript {
     /** Prints the milliseconds; a SET has been answered before. */
     public static void main(String[] args) throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().name("cold").start()) {
-            ColdStart.write(redis.master().socketAddress(), "k");
+            ColdStart.write(redis.initialMaster().socketAddress(), "k");
             long startNs = System.nanoTime();
-            String answer = ColdStart.ask(redis.master().socketAddress(), REQUEST);
+            String answer = ColdStart.ask(redis.initialMaster().socketAddress(), REQUEST);
             System.out.println((System.nanoTime() - startNs) / 1e6);
             if (!answer.equals(":1")) {
                 throw new IllegalStateException("the script answered " + answer);

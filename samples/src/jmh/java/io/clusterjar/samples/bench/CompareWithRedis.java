@@ -68,11 +68,7 @@ public final class CompareWithRedis {
     }
 
     private static EmbeddedCluster cluster() {
-        return EmbeddedCluster.builder()
-                .masters(3)
-                .replicasPerMaster(1)
-                .name("bench")
-                .start();
+        return EmbeddedCluster.builder().masters(3).replicas(1).name("bench").start();
     }
 
     private void failover() throws IOException {

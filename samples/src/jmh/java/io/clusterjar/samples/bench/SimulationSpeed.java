@@ -59,7 +59,7 @@ public final class SimulationSpeed {
     }
 
     private static EmbeddedClusterBuilder sixNodes() {
-        return EmbeddedCluster.builder().masters(3).replicasPerMaster(1);
+        return EmbeddedCluster.builder().masters(3).replicas(1);
     }
 
     /** Wall and processor time since it was made. */
@@ -191,10 +191,8 @@ public final class SimulationSpeed {
 
     private static void large() {
         Watch watch = new Watch();
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
-                .masters(LARGE_MASTERS)
-                .replicasPerMaster(1)
-                .startStepped(1)) {
+        try (EmbeddedCluster cluster =
+                EmbeddedCluster.builder().masters(LARGE_MASTERS).replicas(1).startStepped(1)) {
             print("%-44s %9.1f s", 2 * LARGE_MASTERS + " nodes, start", watch.wallMs() / 1000);
             ClusterNode old = cluster.node(0);
             old.crash();

@@ -85,7 +85,7 @@ public final class TlsBesideRedis {
         List<Double> waits = new ArrayList<>();
         for (int i = 0; i < STARTS; i++) {
             long startNs = System.nanoTime();
-            var builder = EmbeddedCluster.builder().replicasPerMaster(1).name("bench");
+            var builder = EmbeddedCluster.builder().replicas(1).name("bench");
             try (EmbeddedCluster cluster = (tls ? builder.tls() : builder).start()) {
                 waits.add((System.nanoTime() - startNs) / 1e6);
                 cluster.await().clusterOk();

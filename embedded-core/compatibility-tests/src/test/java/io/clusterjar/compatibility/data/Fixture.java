@@ -35,7 +35,7 @@ enum Fixture {
             case CLUSTER_AOF ->
                 EmbeddedCluster.builder()
                         .masters(3)
-                        .replicasPerMaster(1)
+                        .replicas(1)
                         .nodeTimeout(Duration.ofSeconds(2))
                         .config("appendonly", "yes")
                         .directory(directory);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Writes the fixtures of a release. Run it with that release's jars on the class path; see docs/compatibility.md. */
+/** Writes the fixtures of a release. Run it with that release's jars on the class path; see CONTRIBUTING.md. */
 final class FixtureWriter {
     private static final String LIBRARY = """
             #!lua name=greetings
