@@ -54,7 +54,7 @@
     <test.timeout.seconds>3600</test.timeout.seconds>
     <!-- What a tool that watches the tests adds to their JVM, such as -javaagent:.. -->
     <measured/>
-    <!-- The JVM flags that Chronicle Map needs, as listed in docs/edge.md. -->
+    <!-- The JVM flags that Chronicle Map needs, as listed in docs/getting-started/edge.md. -->
     <chronicle.flags>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.flags>
     <!-- JUnit tags that Surefire leaves out. The profile "slow" and -Dtest clear the list. -->
     <excludedGroups>slow</excludedGroups>

@@ -117,9 +117,9 @@
                 </goals>
                 <configuration>
                   <classifier>javadoc</classifier>
-                  <classesDirectory>${project.basedir}/../../docs</classesDirectory>
+                  <classesDirectory>${project.basedir}/../../docs/guides</classesDirectory>
                   <includes>
-                    <include>server.md</include>
+                    <include>standalone-server.md</include>
                   </includes>
                 </configuration>
               </execution>

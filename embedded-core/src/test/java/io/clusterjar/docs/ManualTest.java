@@ -1,0 +1,135 @@
+package io.clusterjar.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks the links, snippets and line widths of every page. {@code -Dclusterjar.test.pages=REGEX} selects pages. */
+class ManualTest {
+    private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+    private static final int MAX_COLUMNS = 120;
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\n(.*?)^ *```$");
+    private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import [^;]*;");
+
+    /** The test sources of all modules, and the shop sample. */
+    private static List<Source> sources;
+
+    private record Source(List<String> imports, String code) {
+        static Source of(String text) {
+            return new Source(
+                    IMPORT.matcher(text).results().map(MatchResult::group).toList(),
+                    IMPORT.matcher(text).replaceAll("").replaceAll("\\s+", ""));
+        }
+
+        boolean contains(Source snippet) {
+            return code.contains(snippet.code) && imports.containsAll(snippet.imports);
+        }
+    }
+
+    @BeforeAll
+    static void readSources() throws IOException {
+        try (Stream<Path> modules = Files.find(ROOT, 3, (path, info) -> path.endsWith("src"))) {
+            sources = modules.map(src -> src.getParent().endsWith("shop") ? src : src.resolve("test"))
+                    .flatMap(directory -> files(directory, Integer.MAX_VALUE, ".java"))
+                    .map(file -> Source.of(read(file)))
+                    .toList();
+        }
+    }
+
+    static Stream<String> pages() {
+        Pattern selected = Pattern.compile(System.getProperty("clusterjar.test.pages", ""));
+        return Stream.concat(files(ROOT, 1, ".md"), files(ROOT.resolve("docs"), 2, ".md"))
+                .map(page -> ROOT.relativize(page).toString())
+                .filter(selected.asPredicate());
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldLinkToExistingFilesAndHeadings(String name) {
+        Path page = ROOT.resolve(name);
+        List<String> broken = new ArrayList<>();
+        LINK.matcher(prose(page)).results().forEach(link -> {
+            Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+            String anchor = link.group(2);
+            if (!Files.exists(target) || (anchor != null && !anchors(target).contains(anchor))) {
+                broken.add(link.group());
+            }
+        });
+
+        assertThat(broken).as("broken links in %s", name).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldShowOnlyJavaThatTestsRun(String name) {
+        Stream<String> untested = CODE_BLOCK
+                .matcher(read(ROOT.resolve(name)))
+                .results()
+                .filter(block -> block.group(1).equals("java"))
+                .map(block -> block.group(2))
+                .filter(snippet -> !isInSources(Source.of(snippet)));
+
+        assertThat(untested)
+                .as("snippets of %s that are in no test source (whitespace is ignored)", name)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldWrapProse(String name) {
+        Stream<String> tooLong =
+                prose(ROOT.resolve(name)).lines().filter(line -> !line.startsWith("|") && line.length() > MAX_COLUMNS);
+
+        assertThat(tooLong).as("lines of %s over %d columns", name, MAX_COLUMNS).isEmpty();
+    }
+
+    private static boolean isInSources(Source snippet) {
+        return sources.stream().anyMatch(source -> source.contains(snippet));
+    }
+
+    /** Returns the anchors that GitHub generates for the headings of a page. */
+    private static List<String> anchors(Path page) {
+        return prose(page)
+                .lines()
+                .filter(line -> line.startsWith("#"))
+                .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
+                .map(heading -> heading.replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .toList();
+    }
+
+    private static String prose(Path page) {
+        return CODE_BLOCK.matcher(read(page)).replaceAll("");
+    }
+
+    private static Stream<Path> files(Path directory, int depth, String suffix) {
+        if (!Files.isDirectory(directory)) {
+            return Stream.empty();
+        }
+        try (Stream<Path> files = Files.walk(directory, depth)) {
+            return files.filter(file -> file.toString().endsWith(suffix)).sorted().toList().stream();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
