@@ -15,84 +15,90 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/commands.md} tells of every command of Redis 7.2 whether it is there, and where it differs. */
+/** Generates {@code docs/reference/commands.md} and checks that a node has every command of Redis 7.2. */
 class CommandsPageTest {
-    private static final String DRAWS = "a count below -16777216 is out of range";
-    private static final Map<String, String> DIFFERENCES = new TreeMap<>(Map.ofEntries(
-            Map.entry("bgsave", "writes its picture of the data a little at a time, for a JVM cannot fork"),
-            Map.entry("config|set", "some parameters cannot be had, see [parameters.md](parameters.md)"),
-            Map.entry(
-                    "debug",
-                    "subcommands that inspect the allocator or the process, and `JMAP`, are missing; "
-                            + "[a few are limited](settings.md#debug-subcommands)"),
-            Map.entry(
-                    "eval",
-                    "scripts and functions have no `getfenv`, `setfenv` and `newproxy`, and cannot change the metatable of"
-                            + " strings, as from 7.2.11 on. One that has no memory left is ended, where Redis would take all"
-                            + " there is. Where it cannot let others have their turn (in a transaction, asked by the test itself, in a"
-                            + " coroutine or a callback) it is ended after five seconds, and what it has written stays"),
-            Map.entry("hrandfield", DRAWS),
-            Map.entry("lolwut", "draws no pictures (`VERSION 5` and `6`)"),
-            Map.entry("memory|malloc-stats", "says that the JVM allocates"),
-            Map.entry("memory|purge", "does nothing: the JVM collects garbage by itself"),
-            Map.entry("memory|usage", "what the key would take in Redis, reckoned from its structures"),
-            Map.entry(
-                    "migrate",
-                    "refused in transactions and scripts, which cannot wait for the target: a node goes on meanwhile, where Redis"
-                            + " stands still"),
-            Map.entry("module|load", "refused: there are no modules"),
-            Map.entry("module|loadex", "refused: there are no modules"),
-            Map.entry(
-                    "script|debug",
-                    "without `SYNC` a script gets a copy of the data, for a JVM cannot fork; with it the node's clients wait, but"
-                            + " the node stays a member of its cluster. A script stops behind a callback (of `table.sort`,"
-                            + " `string.gsub`, a coroutine), not within it"),
-            Map.entry("shutdown", "ends the node, not the JVM"),
-            Map.entry("srandmember", DRAWS),
-            Map.entry("zrandmember", DRAWS)));
+    private static final int MAX_COLUMNS = 120;
+    private static final String INTRODUCTION = """
+            # Commands
+
+            A node implements all %d commands and subcommands of Redis 7.2. It has no modules and no commands from Redis 7.4
+            or later; those get Redis' reply for an unknown command. For sentinels, see [Sentinel](../guides/sentinel.md).
+
+            A linked command has a documented [difference from Redis](differences-from-redis.md). The test suite compares
+            replies with a real `redis-server`, using both fixed and randomly generated requests.
+
+            This page is generated from the command table.
+            """;
+
+    /** The heading in {@code differences-from-redis.md} that covers each command. */
+    private static final Map<String, String> DIFFERENCES = Map.ofEntries(
+            Map.entry("bgsave", "commands"),
+            Map.entry("config", "commands"),
+            Map.entry("debug", "debug"),
+            Map.entry("eval", "scripts"),
+            Map.entry("fcall", "scripts"),
+            Map.entry("hrandfield", "commands"),
+            Map.entry("info", "info"),
+            Map.entry("lolwut", "commands"),
+            Map.entry("memory", "commands"),
+            Map.entry("migrate", "commands"),
+            Map.entry("module", "commands"),
+            Map.entry("script", "scripts"),
+            Map.entry("shutdown", "commands"),
+            Map.entry("srandmember", "commands"),
+            Map.entry("zrandmember", "commands"));
 
     @Test
-    void shouldBeTrue() throws IOException {
-        Set<String> there = new HashSet<>();
+    void shouldListEveryCommand() throws IOException {
+        Set<String> implemented = new HashSet<>();
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
-            ((Collection<?>) redis.node(0).execute("COMMAND", "LIST")).forEach(name -> there.add(name.toString()));
+            ((Collection<?>) redis.node(0).execute("COMMAND", "LIST"))
+                    .forEach(name -> implemented.add(name.toString()));
         }
+        List<String> names = CommandRows.all().stream().map(Row::name).toList();
+        assertThat(implemented).containsAll(names);
+        assertThat(DIFFERENCES.keySet()).isSubsetOf(names);
+
         Map<String, List<String>> groups = new TreeMap<>();
-        StringBuilder differences = new StringBuilder();
-        List<String> missing = new ArrayList<>();
         for (Row row : CommandRows.all()) {
-            String difference = DIFFERENCES.get(row.name());
-            if (!there.contains(row.name())) {
-                missing.add(row.name());
-                assertThat(difference).as(row.name()).startsWith("not there");
-            }
-            if (difference != null) {
-                differences.append("| `" + shown(row) + "` | " + difference + " |\n");
-            }
             if (!row.isSubcommand()) {
-                groups.computeIfAbsent(row.group().replace('_', ' '), none -> new ArrayList<>())
-                        .add(difference == null ? shown(row) : shown(row) + "\\*");
+                groups.computeIfAbsent(title(row.group()), none -> new ArrayList<>())
+                        .add(markdown(row));
             }
         }
-        assertThat(DIFFERENCES.keySet())
-                .isSubsetOf(CommandRows.all().stream().map(Row::name).toList());
-        StringBuilder page = new StringBuilder("""
-                # Commands
-
-                Every command of Redis 7.2 and whether a node has it. Those without a mark answer as a real server does, as far as could be compared; all their
-                subcommands are there. Sentinel's own commands are in [sentinel.md](sentinel.md). A test writes this page and keeps it true.
-
-                | group | commands |
-                |---|---|
-                """);
-        groups.forEach((group, names) -> page.append("| " + group + " | " + String.join(", ", names) + " |\n"));
-        page.append("\n" + (CommandRows.all().size() - missing.size()) + " of "
-                + CommandRows.all().size()
-                + " commands and subcommands are there.\n\n## \\* Where they differ\n\n| command | how |\n|---|---|\n");
-        Page.check("reference/commands.md", page.append(differences).toString());
+        StringBuilder page = new StringBuilder(INTRODUCTION.formatted(names.size()));
+        groups.forEach((group, commands) -> page.append("\n## " + group + "\n\n" + wrap(commands)));
+        Page.check("reference/commands.md", page.toString());
     }
 
-    private static String shown(Row row) {
-        return row.name().replace('|', ' ').toUpperCase(Locale.ROOT);
+    private static String title(String group) {
+        return switch (group) {
+            case "hyperloglog" -> "HyperLogLog";
+            case "pubsub" -> "Pub/Sub";
+            default ->
+                Character.toUpperCase(group.charAt(0)) + group.substring(1).replace('_', ' ');
+        };
+    }
+
+    private static String markdown(Row row) {
+        String code = "`" + row.name().toUpperCase(Locale.ROOT) + "`";
+        String heading = DIFFERENCES.get(row.name());
+        return heading == null ? code : "[" + code + "](differences-from-redis.md#" + heading + ")";
+    }
+
+    private static String wrap(List<String> items) {
+        List<String> lines = new ArrayList<>();
+        String line = items.get(0);
+        for (String item : items.subList(1, items.size())) {
+            String longer = line + ", " + item;
+            if (longer.length() < MAX_COLUMNS) {
+                line = longer;
+            } else {
+                lines.add(line);
+                line = item;
+            }
+        }
+        lines.add(line);
+        return String.join(",\n", lines) + "\n";
     }
 }

@@ -16,7 +16,7 @@ class SentinelConfigTest {
         "port, 26379, port=26379: use sentinelPort(..)",
         "quorum, 2, quorum=2: use quorum(..)",
         "loglevel, loud, 'loglevel=loud: argument(s) must be one of the following: debug, verbose, notice, warning, nothing'",
-        "nosuch, 1, no parameter is called nosuch"
+        "nosuch, 1, Unknown parameter nosuch"
     })
     void shouldBeRefusedAtOnce(String name, String value, String message) {
         assertThatIllegalArgumentException()

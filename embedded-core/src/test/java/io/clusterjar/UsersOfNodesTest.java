@@ -58,7 +58,7 @@ class UsersOfNodesTest {
     @CsvSource({
         "alice +nosuch, user=alice: Error in ACL SETUSER modifier '+nosuch': Unknown command or category name in ACL",
         "alice (+get, user=alice: Unmatched parenthesis",
-        "alice 'x, does not begin with a name",
+        "alice 'x, must start with a user name",
     })
     void shouldNotStartWithRulesThatMakeNoSense(String user, String reason) {
         EmbeddedRedisBuilder builder = EmbeddedRedis.builder().config("user", user);
@@ -73,7 +73,7 @@ class UsersOfNodesTest {
                 .hasMessage("user=alice is defined twice");
         assertThat(builder.spec()).hasToString("standalone replicas=0 user=alice");
         assertThatThrownBy(() -> builder.config("aclfile", "users.acl").start())
-                .hasMessageContaining("there can be but one place for them");
+                .hasMessageContaining("define users in only one of them");
     }
 
     @Test

@@ -57,7 +57,7 @@ public class Fifo<T> {
     @SuppressWarnings("unchecked") // only add() puts something here
     public final T get(int index) {
         if (index < 0 || index >= size) {
-            throw new NoSuchElementException("index=" + index + " is not within the " + size + " that there are");
+            throw new NoSuchElementException("index=" + index + " is out of range for size=" + size);
         }
         return (T) items[place(index)];
     }

@@ -59,7 +59,7 @@ public final class NameTable<T> {
         int at = hash(name, 0, name.length) & mask;
         while (slots[at] != null) {
             if (Arrays.equals(names[at], name)) {
-                throw new IllegalArgumentException("name=" + Bytes.text(name) + " is in the table already");
+                throw new IllegalArgumentException("name=" + Bytes.text(name) + " is already in the table");
             }
             at = (at + 1) & mask;
         }

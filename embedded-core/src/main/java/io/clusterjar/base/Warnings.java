@@ -27,4 +27,22 @@ public final class Warnings {
             }
         }
     }
+
+    /** Writes a warning and its cause to a node's log. Drops the line if there is no memory for it. */
+    public static void log(NodeLog log, String message, Throwable thrown) {
+        log(log, message, "", "", thrown);
+    }
+
+    /** Writes {@code before + what + after} to a node's log. Concatenates here, where a failure is caught. */
+    public static void log(NodeLog log, String before, Object what, String after, Throwable thrown) {
+        try {
+            log.warning(before + what + after + " (" + thrown + ")");
+        } catch (OutOfMemoryError e) {
+            return; // the JVM may reuse one instance, so it cannot be added as suppressed
+        } catch (RuntimeException | Error e) {
+            if (e != thrown) {
+                thrown.addSuppressed(e);
+            }
+        }
+    }
 }

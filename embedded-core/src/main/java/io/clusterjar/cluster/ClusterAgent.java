@@ -1,6 +1,5 @@
 package io.clusterjar.cluster;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.config.ConfigKey;
@@ -27,8 +26,6 @@ import io.clusterjar.time.Clock;
 import io.clusterjar.time.RandomSource;
 import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  * the node's own thread.
  */
 public final class ClusterAgent {
-    private static final Logger LOG = LazyLogger.of(ClusterAgent.class);
     private final Ports ports;
     private static final ConfigKey[] ANNOUNCED = {
         ConfigKey.CLUSTER_ANNOUNCE_IP,
@@ -180,7 +176,7 @@ public final class ClusterAgent {
     public void adopt(ClusterPlan plan, int index) {
         ClusterPlan.Member own = plan.members().get(index);
         if (!own.id().equals(id())) {
-            throw new IllegalArgumentException("index=" + index + " is the place of " + own.id() + ", not of " + id());
+            throw new IllegalArgumentException("index=" + index + " belongs to node " + own.id() + ", not to " + id());
         }
         remember(plan.nodesFile(index));
         plan.share(brain.state());
@@ -321,7 +317,7 @@ public final class ClusterAgent {
             brain.onCron(ports.clock().nowMs());
         } catch (OutOfMemoryError e) {
             engine.memory().await();
-            Warnings.log(LOG, Level.WARNING, "no memory to gossip: it is tried again", e);
+            Warnings.log(engine.log(), "Out of memory in the cluster cron; retrying", e);
         }
     }
 

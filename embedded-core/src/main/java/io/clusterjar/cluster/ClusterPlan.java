@@ -72,7 +72,7 @@ public record ClusterPlan(List<Member> members, int masters) {
     public ClusterPlan {
         members = List.copyOf(members);
         if (masters < 1 || masters > members.size()) {
-            throw new IllegalArgumentException("masters=" + masters + " is not within 1 to " + members.size());
+            throw new IllegalArgumentException("masters=" + masters + " must be between 1 and " + members.size());
         }
     }
 

@@ -117,7 +117,7 @@ final class MigrateCommands implements CommandGroup {
         }
         EngineCall made = EngineCall.of(call);
         if (!made.mayWait()) {
-            throw new CommandError("ERR MIGRATE must wait for its target, which transactions and scripts cannot do");
+            throw new CommandError("ERR MIGRATE is not supported in transactions and scripts");
         }
         migrations.start(order.withKeys(present), made);
         return made.park(0, null);

@@ -116,7 +116,7 @@ final class Migration {
         long ttlMs = entry.expireAtMs() == KeyEntry.NEVER ? 0 : Math.max(1, entry.expireAtMs() - nowMs);
         payload.write(entry.value());
         if ((long) out.length() + entry.key().length + payload.length() > MAX_REQUEST_BYTES) {
-            throw Disk.failure("all that is to be moved at once is too long for one request");
+            throw Disk.failure("the keys exceed the size limit of one MIGRATE request; migrate fewer keys at a time");
         }
         out.array(order.replace ? 5 : 4);
         out.bulk(cluster ? RESTORE_ASKING : RESTORE);

@@ -1,6 +1,5 @@
 package io.clusterjar.cluster;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.gossip.BusFramer;
 import io.clusterjar.gossip.BusType;
@@ -10,15 +9,11 @@ import io.clusterjar.net.CloseCause;
 import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import io.clusterjar.time.Clock;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A bus link over a stream. */
 final class StreamLink extends Link implements StreamHandler {
-    private static final Logger LOG = LazyLogger.of(StreamLink.class);
-
     private final ClusterAgent agent;
     private final Clock clock;
     private final BusFramer framer = new BusFramer();
@@ -86,7 +81,7 @@ final class StreamLink extends Link implements StreamHandler {
         drop();
         agent.brain().onClosed(this, clock.nowMs());
         agent.links().forget(this);
-        Warnings.log(LOG, Level.WARNING, "no memory to talk with another node: the link is closed", error);
+        Warnings.log(agent.engine().log(), "Out of memory on a cluster bus link; closing the link", error);
     }
 
     private void take(byte[] bytes, int offset, int length) {

@@ -46,19 +46,19 @@ public final class ConfigNames {
         String lower = wrong.toLowerCase(Locale.ROOT);
         String other = otherDirective(lower);
         if (other != null) {
-            return wrong + " is not to be had here: " + other;
+            return wrong + " is not supported: " + other;
         }
         List<String> names =
                 Arrays.stream(ConfigKey.values()).map(ConfigKey::configName).toList();
         String meant = Spelling.nearest(lower, names);
-        return "no parameter is called " + wrong + (meant == null ? "" : "; did you mean " + meant + "?");
+        return "Unknown parameter " + wrong + (meant == null ? "" : "; did you mean " + meant + "?");
     }
 
     /** Why a directive is refused that is no parameter, but that files for {@code redis-server} may hold. */
     private static @Nullable String otherDirective(String name) {
         return switch (name) {
-            case "loadmodule" -> "this server loads no modules";
-            case "include" -> "name the other file's parameters in this one";
+            case "loadmodule" -> "modules cannot be loaded";
+            case "include" -> "set the parameters of the included file directly";
             default -> null;
         };
     }

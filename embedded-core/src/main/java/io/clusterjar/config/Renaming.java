@@ -14,7 +14,7 @@ public record Renaming(String from, String to) {
         List<String> words = ConfigText.words(line);
         if (words.size() != 2) {
             throw new IllegalArgumentException(
-                    "rename-command=" + line + " is no command and its other name, as in CONFIG \"\"");
+                    "rename-command=" + line + " must be a command followed by its new name, such as CONFIG \"\"");
         }
         return new Renaming(words.get(0), words.get(1).equals("\"\"") ? "" : words.get(1));
     }

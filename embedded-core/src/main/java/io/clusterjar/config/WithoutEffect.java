@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * is in neither list acts.
  */
 final class WithoutEffect {
-    private static final String PROCESS = "a node shares the process of the application, which looks after this itself";
-    private static final String LOG = "a node logs to java.lang.System.Logger, which the application configures";
-    private static final String SPEED = "only how fast a server of another make is";
-    private static final String DEFRAG = "asked for only with activedefrag, which is refused";
+    private static final String PROCESS = "the application manages the process of an embedded node";
+    private static final String LOG = "embedded nodes log to java.lang.System.Logger";
+    private static final String SPEED = "performance tuning for redis-server";
+    private static final String DEFRAG = "applies to activedefrag, which is not supported";
 
     /** What is wanted is not to be had: the reason is told when another value than the default is set. */
     private static final Map<ConfigKey, String> REFUSED = new EnumMap<>(ConfigKey.class);
@@ -25,12 +25,12 @@ final class WithoutEffect {
         refuse(
                 "embedded nodes listen on TCP ports only; clusterjar-server supports Unix sockets",
                 ConfigKey.UNIXSOCKET);
-        refuse("this server connects from the address that it listens on", ConfigKey.BIND_SOURCE_ADDR);
-        refuse("this server does not mark its sockets", ConfigKey.SOCKET_MARK_ID);
+        refuse("outgoing connections use the listening address", ConfigKey.BIND_SOURCE_ADDR);
+        refuse("socket marks are not supported", ConfigKey.SOCKET_MARK_ID);
         refuse(PROCESS, ConfigKey.DAEMONIZE, ConfigKey.PIDFILE);
-        refuse("the builder's directory(..) says where a node keeps its files", ConfigKey.DIR);
-        refuse("the builder's replicas(..) makes replicas, and so does the command REPLICAOF", ConfigKey.REPLICAOF);
-        refuse("nodes ping each other once a second", ConfigKey.CLUSTER_PING_INTERVAL);
+        refuse("use directory(..) on the builder", ConfigKey.DIR);
+        refuse("use replicas(..) on the builder, or the REPLICAOF command", ConfigKey.REPLICAOF);
+        refuse("the ping interval is not configurable", ConfigKey.CLUSTER_PING_INTERVAL);
         refuse(LOG, ConfigKey.LOGFILE, ConfigKey.SYSLOG_ENABLED);
         refuse("Invalid locale name", ConfigKey.LOCALE_COLLATE);
         refuse(
@@ -38,7 +38,7 @@ final class WithoutEffect {
                         + "Jemalloc like the one shipped by default with the Redis source distribution",
                 ConfigKey.ACTIVEDEFRAG);
 
-        ignore("the JVM has groups of its own for Diffie-Hellman", ConfigKey.TLS_DH_PARAMS_FILE);
+        ignore("the JVM uses its own Diffie-Hellman groups", ConfigKey.TLS_DH_PARAMS_FILE);
         ignore(
                 DEFRAG,
                 ConfigKey.ACTIVE_DEFRAG_IGNORE_BYTES,
@@ -75,7 +75,7 @@ final class WithoutEffect {
                 ConfigKey.SHUTDOWN_ON_SIGINT,
                 ConfigKey.USE_EXIT_ON_PANIC,
                 ConfigKey.WATCHDOG_PERIOD);
-        ignore("it applies to unixsocket, which embedded nodes refuse", ConfigKey.UNIXSOCKETPERM);
+        ignore("applies to unixsocket, which embedded nodes do not support", ConfigKey.UNIXSOCKETPERM);
         ignore(
                 LOG,
                 ConfigKey.LOGLEVEL,
@@ -85,10 +85,8 @@ final class WithoutEffect {
                 ConfigKey.CRASH_MEMCHECK_ENABLED,
                 ConfigKey.IGNORE_WARNINGS);
         ignore("a node that is loading always replies to clients", ConfigKey.LOADING_PROCESS_EVENTS_INTERVAL_BYTES);
-        ignore("every payload is checked, always", ConfigKey.SANITIZE_DUMP_PAYLOAD);
-        ignore(
-                "a replica keeps no file of a synchronisation: where data are saved, it saves them itself",
-                ConfigKey.RDB_DEL_SYNC_FILES);
+        ignore("every payload is always validated", ConfigKey.SANITIZE_DUMP_PAYLOAD);
+        ignore("a replica never keeps the RDB file of a full synchronisation", ConfigKey.RDB_DEL_SYNC_FILES);
     }
 
     private WithoutEffect() {}

@@ -55,7 +55,7 @@ public final class Caller {
     public void beginAnew() {
         Caller from = outer;
         if (from == null) {
-            throw new IllegalStateException("it is within no other caller");
+            throw new IllegalStateException("this caller has no enclosing caller");
         }
         kind = from.kind;
         session.authenticate(from.session.user(), from.session.authenticated());

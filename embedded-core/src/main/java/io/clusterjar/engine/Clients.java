@@ -1,14 +1,11 @@
 package io.clusterjar.engine;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.Memory;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.command.CommandFlag;
 import io.clusterjar.net.Stream;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.ProtocolError;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections of a node: they come and go, have requests left to run, and replies left to send. */
 final class Clients {
-    private static final Logger LOG = LazyLogger.of(Clients.class);
-
     private final Engine engine;
     private final OutputLimits outputLimits;
     private final LongReplies longReplies;
@@ -234,7 +229,7 @@ final class Clients {
         client.lostTrack = client.kind() == Caller.Kind.MASTER;
         engine.dispatcher().giveUp(error);
         client.kill();
-        Warnings.log(LOG, Level.WARNING, "no memory for a client, whose connection is closed", error);
+        Warnings.log(engine.log(), "Out of memory serving a client; closing its connection", error);
     }
 
     void checkQueryBuffer(Connection client) {

@@ -57,7 +57,7 @@ public final class CommandTable {
             return;
         }
         if (known == RuledCommand.LIMIT) {
-            throw new IllegalStateException(row.spec().name() + " is one command too many: limit=" + known);
+            throw new IllegalStateException(row.spec().name() + " does not fit in the command table: limit=" + known);
         }
         String name = row.spec().name();
         int bar = name.indexOf('|');
@@ -69,7 +69,7 @@ public final class CommandTable {
         }
         Command parent = find(name.substring(0, bar));
         if (parent == null) {
-            throw new IllegalArgumentException("name=" + name + " stands before its container");
+            throw new IllegalArgumentException("name=" + name + " is registered before its parent command");
         }
         parent.add(new Command(group, row, parent, known++));
     }

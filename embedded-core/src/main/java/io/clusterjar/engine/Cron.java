@@ -1,17 +1,13 @@
 package io.clusterjar.engine;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.net.Stream;
 import io.clusterjar.time.Timers;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** What a node does {@code hz} times a second, whether or not anybody asks it anything. */
 final class Cron {
-    private static final Logger LOG = LazyLogger.of(Cron.class);
     private static final int MOVED_KEYS = 1000;
     /** So often while clients are refused for want of memory, which pages without keys may hold; but not for longer. */
     private static final int ROUNDS_WHEN_SCARCE = 16;
@@ -71,7 +67,7 @@ final class Cron {
             work();
         } catch (OutOfMemoryError e) {
             engine.memory().await();
-            Warnings.log(LOG, Level.WARNING, "no memory to look after keys and clients: it is tried again", e);
+            Warnings.log(engine.log(), "Out of memory in periodic key and client maintenance; retrying", e);
         }
         next();
     }

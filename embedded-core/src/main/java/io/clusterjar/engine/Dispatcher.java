@@ -361,7 +361,7 @@ final class Dispatcher {
      */
     private void giveUpInner(OutOfMemoryError error) {
         if (progress.isHalfChanged()) {
-            throw new IllegalStateException("no memory in the midst of a change", error);
+            throw new IllegalStateException("Out of memory during a write; the data may be inconsistent", error);
         } else if (!progress.isTold()) {
             engine.loseTrack();
         }

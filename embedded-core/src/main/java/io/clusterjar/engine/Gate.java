@@ -37,7 +37,7 @@ final class Gate {
         for (int i = 0; i < checks.length; i++) {
             Check check = checks[i];
             if (check != null && check.concerns() != concerns[i]) {
-                throw new AssertionError("nobody said that conditions have changed for the check of " + STAGES[i]);
+                throw new AssertionError("conditionsChanged() was not called for the check of stage " + STAGES[i]);
             }
         }
         return true;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Whether clients are paused: the last check, for what would be refused need not wait for it. */
 final class PauseCheck implements Check {
     private static final Refusal CANNOT_WAIT =
-            Refusal.of("ERR clients are paused, and nobody is there who could wait until that is over");
+            Refusal.of("ERR clients are paused, and a call without a client connection cannot wait");
 
     private final Pauses pauses;
 

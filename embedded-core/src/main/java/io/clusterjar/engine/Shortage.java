@@ -1,6 +1,5 @@
 package io.clusterjar.engine;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.command.CommandFlag;
@@ -11,8 +10,6 @@ import io.clusterjar.store.Database;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.StringValue;
 import io.clusterjar.store.TableFull;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 
 /**
  * What becomes of a command for which the JVM had no memory left, though it had been let in: the error is its client's,
@@ -20,8 +17,6 @@ import java.lang.System.Logger.Level;
  * memory for it was had; collections are not.
  */
 final class Shortage {
-    private static final Logger LOG = LazyLogger.of(Shortage.class);
-
     private final Engine engine;
 
     Shortage(Engine engine) {
@@ -41,7 +36,7 @@ final class Shortage {
                 engine.loseTrack(); // some keys may have been written that the stream will not tell of
             }
         }
-        Warnings.log(LOG, Level.WARNING, "no memory for a call of ", command.name(), ", which has failed", error);
+        Warnings.log(engine.log(), "Out of memory executing ", command.name(), "; the command failed", error);
         return CommandError.outOfMemory();
     }
 

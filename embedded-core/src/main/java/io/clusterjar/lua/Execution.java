@@ -27,7 +27,7 @@ public final class Execution {
      */
     public boolean proceed() {
         if (ended) {
-            throw new IllegalStateException("it has ended");
+            throw new IllegalStateException("the execution has already finished");
         }
         Coroutine on = lua.running();
         boolean done = false;

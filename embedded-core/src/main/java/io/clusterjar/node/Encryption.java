@@ -1,14 +1,12 @@
 package io.clusterjar.node;
 
-import io.clusterjar.base.LazyLogger;
+import io.clusterjar.base.NodeLog;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ConfigRefused;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Net;
 import io.clusterjar.net.TlsSettings;
 import io.clusterjar.net.TlsSettings.KeyFiles;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.List;
 
 /**
@@ -16,7 +14,6 @@ import java.util.List;
  * change. Files are not looked at before. Used on the node's own thread.
  */
 public final class Encryption {
-    private static final Logger LOG = LazyLogger.of(Encryption.class);
     private static final List<ConfigKey> SAYING_HOW = List.of(
             ConfigKey.TLS_REPLICATION,
             ConfigKey.TLS_CLUSTER,
@@ -39,10 +36,12 @@ public final class Encryption {
 
     private final Net net;
     private final ServerConfig config;
+    private final NodeLog log;
     /** Whether the network knows what the parameters say. */
     private boolean known;
 
-    private Encryption(Net net, ServerConfig config) {
+    private Encryption(Net net, ServerConfig config, NodeLog log) {
+        this.log = log;
         this.net = net;
         this.config = config;
     }
@@ -53,7 +52,12 @@ public final class Encryption {
      * @throws IllegalArgumentException when they ask for TLS now and cannot have it; the message says why
      */
     public static void begin(Net net, ServerConfig config) {
-        Encryption encryption = new Encryption(net, config);
+        begin(net, config, new NodeLog() {});
+    }
+
+    /** Same as {@link #begin(Net, ServerConfig)}, but logs rejected changes to {@code log}. */
+    public static void begin(Net net, ServerConfig config, NodeLog log) {
+        Encryption encryption = new Encryption(net, config, log);
         encryption.apply(false);
         config.onChange(ConfigKey.TLS_PORT, () -> encryption.follow(false));
         Runnable anew = () -> encryption.follow(true);
@@ -77,7 +81,7 @@ public final class Encryption {
         try {
             apply(anew);
         } catch (IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "TLS cannot be configured: " + e.getMessage());
+            log.warning("Failed to configure TLS: " + e.getMessage());
             throw new ConfigRefused("Unable to update TLS configuration. Check server logs.");
         }
     }

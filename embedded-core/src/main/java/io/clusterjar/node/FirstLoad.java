@@ -25,7 +25,7 @@ final class FirstLoad {
     static final Load TO_COME = new Load() {
         @Override
         public boolean load(long bytes) {
-            throw new IllegalStateException("nobody has looked what there is");
+            throw new IllegalStateException("loading has not been prepared");
         }
 
         @Override

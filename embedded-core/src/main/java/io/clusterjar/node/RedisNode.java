@@ -139,7 +139,7 @@ public final class RedisNode implements RedisResident {
         scripts = new Scripts(engine);
         commands.info().set(InfoSections.Name.REPLICATION, replication::writeInfo);
         commands.info().set(InfoSections.Name.PERSISTENCE, log::writeInfo);
-        Encryption.begin(ports.net(), config);
+        Encryption.begin(ports.net(), config, trace);
         doors = new ClientDoors(ports.net(), config, address, engine);
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
             cluster = new ClusterAgent(

@@ -78,7 +78,7 @@ final class Chunks {
 
     /** What is thrown where there is no memory, as by a full disk. */
     static UncheckedIOException full() {
-        return Disk.failure("No space left in memory: the heap of this JVM is full");
+        return Disk.failure("No space left in memory: the JVM heap is full");
     }
 
     /** Forgets all but the first {@code newLengthBytes}. */

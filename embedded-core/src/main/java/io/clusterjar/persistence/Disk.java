@@ -30,7 +30,7 @@ public interface Disk extends AutoCloseable {
                 return null;
             }
             if (source.lengthBytes() > MAX_ARRAY_BYTES) {
-                throw failure("reading " + name + ": " + source.lengthBytes() + " bytes are too many at once");
+                throw failure("reading " + name + ": " + source.lengthBytes() + " bytes exceed the maximum array size");
             }
             byte[] all = new byte[(int) source.lengthBytes()];
             int at = 0;
@@ -132,7 +132,8 @@ public interface Disk extends AutoCloseable {
      * @throws IllegalStateException when it is not {@link #isInMemory in memory}
      */
     default void losePower() {
-        throw new IllegalStateException(path() + " is a directory of this machine: its power cannot be lost");
+        throw new IllegalStateException(
+                "Cannot simulate a power loss in the real directory " + path() + "; use in-memory storage");
     }
 
     /** Gives the directory back. Closing twice is fine. */

@@ -129,7 +129,7 @@ final class Pieces implements RdbSink {
     private byte[] get(long number) {
         byte[] found = blobs.get(number);
         if (found == null || found.length == 0) {
-            throw new CorruptBlobs("piece " + number + " is missing", null);
+            throw new CorruptBlobs("off-heap value chunk " + number + " is missing", null);
         }
         return found;
     }

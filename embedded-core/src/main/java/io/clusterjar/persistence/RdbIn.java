@@ -82,7 +82,7 @@ final class RdbIn {
     /** Makes sure that {@code count} bytes can be read, which need not be in the buffer. */
     private void check(long count) {
         if (count > lengthBytes - offset()) {
-            throw new CorruptRdb("RDB ends too early", lengthBytes);
+            throw new CorruptRdb("unexpected end of RDB", lengthBytes);
         }
     }
 
@@ -108,7 +108,7 @@ final class RdbIn {
     private int readSome(byte[] into, int offset, int length) {
         int count = source.read(into, offset, length);
         if (count <= 0) { // shorter than it said
-            throw new CorruptRdb("RDB ends too early", base + end);
+            throw new CorruptRdb("unexpected end of RDB", base + end);
         }
         return count;
     }
@@ -189,7 +189,7 @@ final class RdbIn {
         long before = offset();
         int first = raw();
         if (first >> 6 == 3) {
-            throw new CorruptRdb("string encoding where a length must be", before);
+            throw new CorruptRdb("expected a length, found a string encoding", before);
         }
         return length(first);
     }
@@ -199,7 +199,7 @@ final class RdbIn {
         long before = offset();
         long value = length();
         if (value < 0 || value > MAX_STRING_BYTES) {
-            throw new CorruptRdb("count " + Long.toUnsignedString(value) + " is too great", before);
+            throw new CorruptRdb("count " + Long.toUnsignedString(value) + " is too large", before);
         }
         return (int) value;
     }
@@ -254,7 +254,7 @@ final class RdbIn {
         int plainBytes = count();
         check(compressedBytes);
         if (!Lzf.plausible(compressedBytes, plainBytes)) {
-            throw new CorruptRdb("compressed string claims " + plainBytes + " bytes", before);
+            throw new CorruptRdb("compressed string has an invalid length of " + plainBytes + " bytes", before);
         }
         byte[] from = buffer;
         int start = 0;
@@ -268,7 +268,7 @@ final class RdbIn {
         claim.accept(plainBytes);
         byte[] plain = new byte[plainBytes];
         if (!Lzf.decompress(from, start, compressedBytes, plain)) {
-            throw new CorruptRdb("compressed string is damaged", before);
+            throw new CorruptRdb("corrupt compressed string", before);
         }
         return plain;
     }

@@ -82,7 +82,7 @@ public final class RdbLoader implements RdbVisitor {
     @Override
     public void entry(int database, byte[] key, Value value, long expireAtMs, int idleSeconds, int frequency) {
         if (database >= keyspace.count()) {
-            throw new RdbRefused("database " + database + " is not one of " + keyspace.count());
+            throw new RdbRefused("database " + database + " is out of range for databases=" + keyspace.count());
         }
         if (!keepExpired && expireAtMs != KeyEntry.NEVER && expireAtMs < nowMs) {
             expired.add(new Expired(database, key));
@@ -92,7 +92,7 @@ public final class RdbLoader implements RdbVisitor {
         if (db.find(key) != null) {
             if (!replaces) {
                 conflicts = true;
-                throw new RdbRefused("key '" + Bytes.text(key) + "' is there twice");
+                throw new RdbRefused("duplicate key '" + Bytes.text(key) + "'");
             }
             db.remove(key);
         }

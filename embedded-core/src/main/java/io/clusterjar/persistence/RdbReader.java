@@ -102,7 +102,7 @@ public final class RdbReader {
     private void readHeader() {
         byte[] magic = in.raw(RdbFormat.HEADER_BYTES);
         if (!Bytes.text(magic, 0, 5).equals("REDIS")) {
-            throw new CorruptRdb("no RDB: wrong signature", 0);
+            throw new CorruptRdb("not an RDB file: wrong signature", 0);
         }
         String digits = Bytes.text(magic, 5, 4);
         int number = 0;
@@ -140,7 +140,7 @@ public final class RdbReader {
                 visitor.auxiliary(name, value);
             }
             case RdbFormat.OPCODE_FUNCTION2 -> readFunction();
-            case RdbFormat.OPCODE_FUNCTION_PRE_GA -> throw refused("functions of a release candidate of Redis 7.0");
+            case RdbFormat.OPCODE_FUNCTION_PRE_GA -> throw refused("function format of a Redis 7.0 release candidate");
             case RdbFormat.OPCODE_MODULE_AUX -> skipModuleData();
             case RdbFormat.OPCODE_SLOT_INFO -> { // hints as well: a slot, its keys, and how many of them expire
                 in.length();
@@ -184,7 +184,7 @@ public final class RdbReader {
     private void skipModuleData() {
         in.length(); // the module's id
         if (in.length() != RdbFormat.MODULE_OPCODE_UINT) {
-            throw in.corrupt("module data without its time of saving");
+            throw in.corrupt("module auxiliary data has an invalid 'when' opcode");
         }
         in.length();
         for (long opcode = in.length(); opcode != RdbFormat.MODULE_OPCODE_EOF; opcode = in.length()) {
@@ -193,7 +193,7 @@ public final class RdbReader {
                 case RdbFormat.MODULE_OPCODE_FLOAT -> in.skip(4);
                 case RdbFormat.MODULE_OPCODE_DOUBLE -> in.skip(8);
                 case RdbFormat.MODULE_OPCODE_STRING -> in.string();
-                default -> throw in.corrupt("unknown kind of module data");
+                default -> throw in.corrupt("unknown module data opcode");
             }
         }
     }
@@ -211,6 +211,6 @@ public final class RdbReader {
     }
 
     private CorruptRdb refused(String what) {
-        return new CorruptRdb("this node does not know " + what, in.offset() - 1);
+        return new CorruptRdb("unsupported " + what, in.offset() - 1);
     }
 }

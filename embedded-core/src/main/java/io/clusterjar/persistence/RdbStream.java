@@ -88,7 +88,7 @@ final class RdbStream {
             stream.restore(length, lastId, firstId, maxDeletedId, in.length());
         }
         if (length != stream.countEntries()) {
-            throw in.corrupt("stream's length is not that of its entries");
+            throw in.corrupt("stream length does not match its entries");
         }
         for (long left = in.length(); left != 0; left--) {
             group(in, stream, type);
@@ -99,13 +99,13 @@ final class RdbStream {
     private static void node(RdbIn in, StreamValue stream) {
         byte[] key = in.string();
         if (key.length != ID_BYTES) {
-            throw in.corrupt("stream node's id of " + key.length + " bytes");
+            throw in.corrupt("invalid stream node ID of " + key.length + " bytes");
         }
         long before = in.offset();
         try {
             stream.addNode(StreamId.read(key, 0), Listpack.wrap(in.string()));
         } catch (CorruptEncoding corrupt) {
-            throw new CorruptRdb("encoded value is damaged (" + corrupt.getMessage() + " of it)", before);
+            throw new CorruptRdb("corrupt encoded value (" + corrupt.getMessage() + " of the value)", before);
         }
     }
 
@@ -123,7 +123,7 @@ final class RdbStream {
         StreamId lastId = id(in);
         long read = type == RdbFormat.TYPE_STREAM_LISTPACKS ? stream.estimateEntriesUpTo(lastId) : in.length();
         if (stream.group(name) != null) {
-            throw in.corrupt("stream has a group twice");
+            throw in.corrupt("duplicate consumer group in stream");
         }
         StreamGroup group = stream.addGroup(name, lastId, read);
         TreeMap<StreamId, Pending> unowned = new TreeMap<>();
@@ -131,14 +131,14 @@ final class RdbStream {
             StreamId id = rawId(in);
             long deliveredAtMs = in.longLe();
             if (unowned.put(id, new Pending(deliveredAtMs, in.length())) != null) {
-                throw in.corrupt("group has a pending entry twice");
+                throw in.corrupt("duplicate pending entry in consumer group");
             }
         }
         for (long left = in.length(); left != 0; left--) {
             consumer(in, group, unowned, type);
         }
         if (!unowned.isEmpty()) {
-            throw in.corrupt("group has a pending entry that no consumer has");
+            throw in.corrupt("pending entry of a group has no consumer");
         }
     }
 
@@ -147,14 +147,14 @@ final class RdbStream {
         long seenAtMs = in.longLe();
         long activeAtMs = type == RdbFormat.TYPE_STREAM_LISTPACKS_3 ? in.longLe() : seenAtMs;
         if (group.consumer(name) != null) {
-            throw in.corrupt("group has a consumer twice");
+            throw in.corrupt("duplicate consumer in consumer group");
         }
         StreamConsumer consumer = group.addConsumer(name, seenAtMs, activeAtMs);
         for (long left = in.length(); left != 0; left--) {
             StreamId id = rawId(in);
             Pending pending = unowned.remove(id);
             if (pending == null) {
-                throw in.corrupt("consumer has a pending entry that its group has not");
+                throw in.corrupt("pending entry of a consumer is missing from its group");
             }
             group.deliver(id, consumer, pending.deliveredAtMs, pending.count);
         }

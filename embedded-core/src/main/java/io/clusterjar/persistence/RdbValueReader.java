@@ -56,14 +56,15 @@ final class RdbValueReader {
                     RdbFormat.TYPE_STREAM_LISTPACKS_2,
                     RdbFormat.TYPE_STREAM_LISTPACKS_3 -> RdbStream.read(in, type);
             case RdbFormat.TYPE_MODULE_PRE_GA, RdbFormat.TYPE_MODULE_2 ->
-                throw in.corrupt("modules are not known to this node: value of type " + type);
+                throw in.corrupt("modules are not supported: value of type " + type);
             default -> throw in.corrupt(unknown(type));
         };
     }
 
     private static String unknown(int type) {
         boolean fieldsExpire = type >= RdbFormat.TYPE_HASH_METADATA_PRE_GA && type <= RdbFormat.TYPE_HASH_LISTPACK_EX;
-        return (fieldsExpire ? "hash whose fields expire, as of Redis 7.4: " : "") + "value of unknown type " + type;
+        return (fieldsExpire ? "hash field expiration (Redis 7.4) is not supported: " : "") + "value of unknown type "
+                + type;
     }
 
     private static Value string(byte[] own) {
@@ -117,7 +118,7 @@ final class RdbValueReader {
         for (int i = 0; i < count; i++) {
             byte[] member = in.string();
             if (!set.add(member, 0, member.length, limits)) {
-                throw in.corrupt("set has a member twice");
+                throw in.corrupt("duplicate set member");
             }
         }
         return count == 0 ? null : set;
@@ -154,10 +155,10 @@ final class RdbValueReader {
             byte[] member = in.string();
             double score = type == RdbFormat.TYPE_ZSET_2 ? in.doubleLe() : in.doubleText();
             if (Double.isNaN(score)) {
-                throw in.corrupt("score that is not a number");
+                throw in.corrupt("sorted set score is not a number");
             }
             if (!sorted.put(member, 0, member.length, score, limits)) {
-                throw in.corrupt("sorted set has a member twice");
+                throw in.corrupt("duplicate sorted set member");
             }
         }
         return count == 0 ? null : sorted;
@@ -175,7 +176,7 @@ final class RdbValueReader {
             try {
                 score = Numbers.parseDouble(text, 0, text.length);
             } catch (NotANumber none) {
-                throw in.corrupt("score that is not a number");
+                throw in.corrupt("sorted set score is not a number");
             }
             if (score < lower || score == lower && before != null && Bytes.compare(before, member) > 0) {
                 throw in.corrupt("sorted set out of order");
@@ -207,7 +208,7 @@ final class RdbValueReader {
                 hash.toTable();
             }
             if (!hash.set(field, value)) {
-                throw in.corrupt("hash has a field twice");
+                throw in.corrupt("duplicate hash field");
             }
         }
         return count == 0 ? null : hash;
@@ -243,20 +244,20 @@ final class RdbValueReader {
     }
 
     private static CorruptRdb damaged(CorruptEncoding corrupt, long offset) {
-        return new CorruptRdb("encoded value is damaged (" + corrupt.getMessage() + " of it)", offset);
+        return new CorruptRdb("corrupt encoded value (" + corrupt.getMessage() + " of the value)", offset);
     }
 
     /** Checks that every other entry, {@code skip} being 1, or every entry is there once only, and no pair half. */
     private void checkNoneTwice(Listpack pack, int skip) {
         if (pack.count() % (skip + 1) != 0) {
-            throw in.corrupt("listpack of pairs with half a pair");
+            throw in.corrupt("listpack of pairs has an odd number of entries");
         }
         Set<ByteBuffer> seen = pack.count() > FEW_ENTRIES ? new HashSet<>() : null;
         int at = pack.first();
         while (at != Listpack.NONE) {
             byte[] entry = pack.get(at);
             if (seen == null ? isBefore(pack, at, skip, entry) : !seen.add(ByteBuffer.wrap(entry))) {
-                throw in.corrupt("listpack has an entry twice");
+                throw in.corrupt("duplicate listpack entry");
             }
             at = after(pack, at, skip);
         }

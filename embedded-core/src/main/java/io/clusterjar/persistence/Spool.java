@@ -66,7 +66,7 @@ public final class Spool implements RdbSink, AutoCloseable {
         Chunks kept = memory;
         Source source = kept != null ? kept.open() : disk.open(name);
         if (source == null) {
-            throw new IllegalStateException("name=" + name + " is gone");
+            throw new IllegalStateException("name=" + name + ": the temporary file no longer exists");
         }
         readers++;
         return new Reader(source);

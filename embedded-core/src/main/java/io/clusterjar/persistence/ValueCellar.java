@@ -191,7 +191,7 @@ public final class ValueCellar implements Cellar {
             tickets.accept(ticket -> pieces.forEach(ticket, wanted::add));
             long found = blobs.retain(wanted::contains);
             if (found != wanted.size()) {
-                throw new CorruptBlobs(wanted.size() - found + " pieces of values are missing", null);
+                throw new CorruptBlobs(wanted.size() - found + " off-heap value chunks are missing", null);
             }
         }
     }

@@ -28,11 +28,11 @@ final class Ziplist {
 
     private Listpack read() {
         if (bytes.length < HEADER + 1 || Bytes.intLe(bytes, 0) != bytes.length) {
-            throw new CorruptEncoding("ziplist's length is not that of its bytes", 0);
+            throw new CorruptEncoding("ziplist length does not match its size", 0);
         }
         int last = bytes.length - 1;
         if ((bytes[last] & 0xff) != END) {
-            throw new CorruptEncoding("ziplist has no end mark", last);
+            throw new CorruptEncoding("ziplist has no terminator", last);
         }
         while (at < last) {
             readEntry();
@@ -42,7 +42,7 @@ final class Ziplist {
         }
         int count = Bytes.shortLe(bytes, 8);
         if (count != 0xffff && count != list.count()) {
-            throw new CorruptEncoding("ziplist's count is not that of its entries", 8);
+            throw new CorruptEncoding("ziplist count does not match its entries", 8);
         }
         return list;
     }

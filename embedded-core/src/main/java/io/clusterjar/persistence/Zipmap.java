@@ -27,7 +27,7 @@ final class Zipmap {
     private Listpack read() {
         int last = bytes.length - 1;
         if (last < 1 || (bytes[last] & 0xff) != END) {
-            throw new CorruptEncoding("zipmap has no end mark", Math.max(last, 0));
+            throw new CorruptEncoding("zipmap has no terminator", Math.max(last, 0));
         }
         Listpack list = new Listpack();
         while (at < last) {
@@ -52,7 +52,7 @@ final class Zipmap {
             length = Bytes.intLe(bytes, at);
             at += 4;
         } else if (length == END) {
-            throw new CorruptEncoding("zipmap ends within an entry", at - 1);
+            throw new CorruptEncoding("truncated zipmap entry", at - 1);
         }
         need(length);
         return length;

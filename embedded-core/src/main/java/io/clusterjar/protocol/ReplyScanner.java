@@ -114,13 +114,13 @@ public final class ReplyScanner {
         boolean negative = from < to && buffer[from] == '-';
         int at = negative ? from + 1 : from;
         if (at == to || to - at > 10) {
-            throw new ProtocolError("no length within a reply");
+            throw new ProtocolError("invalid length in reply");
         }
         long value = 0;
         for (; at < to; at++) {
             int digit = buffer[at] - '0';
             if (digit < 0 || digit > 9) {
-                throw new ProtocolError("no length within a reply");
+                throw new ProtocolError("invalid length in reply");
             }
             value = value * 10 + digit;
         }
@@ -173,7 +173,7 @@ public final class ReplyScanner {
     private byte[] storage(long wanted) {
         long room = Math.max(Math.max(wanted, 2L * own.length), FIRST_BUFFER_BYTES);
         if (room > Integer.MAX_VALUE - 8 || room > Memory.SMALL_BYTES && !memory.lends(room)) {
-            throw new ProtocolError("no memory for a reply of " + wanted + " bytes");
+            throw new ProtocolError("out of memory reading a reply of " + wanted + " bytes");
         }
         return new byte[(int) room];
     }
@@ -195,7 +195,7 @@ public final class ReplyScanner {
         byte[][] parts = new byte[count][];
         for (int i = 0; i < count; i++) {
             if (!scanner.next()) {
-                throw new ProtocolError("a reply of " + i + " parts instead of " + count);
+                throw new ProtocolError("reply has " + i + " elements, expected " + count);
             }
             parts[i] = Arrays.copyOfRange(scanner.buffer(), scanner.offset(), scanner.offset() + scanner.length());
         }

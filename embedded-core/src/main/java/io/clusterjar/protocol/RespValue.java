@@ -85,6 +85,6 @@ public sealed interface RespValue {
         if (this instanceof Int number) {
             return Long.toString(number.value());
         }
-        throw new IllegalStateException("value=" + this + " is no text");
+        throw new IllegalStateException("value=" + this + " is not a string or an integer");
     }
 }

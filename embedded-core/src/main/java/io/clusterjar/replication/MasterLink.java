@@ -1,6 +1,5 @@
 package io.clusterjar.replication;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.NodeLog;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.client.RespLink;
@@ -21,8 +20,6 @@ import io.clusterjar.protocol.ProtocolError;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.protocol.RespWriter;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -135,8 +132,6 @@ final class MasterLink implements StreamHandler {
     private static final int MAX_HELD_BYTES = 1 << 20;
 
     private static final byte[] SIGN = {'\n'};
-
-    private static final Logger LOG = LazyLogger.of(MasterLink.class);
 
     private final Owner owner;
     private final Address master;
@@ -320,8 +315,8 @@ final class MasterLink implements StreamHandler {
             throw error; // a command has come, and a value may be half changed
         }
         owner.awaitMemory();
-        drop("no memory to begin with master " + master);
-        Warnings.log(LOG, Level.WARNING, "no memory to begin with the master: it is tried again", error);
+        drop("out of memory during the handshake with master " + master);
+        Warnings.log(owner.log(), "Out of memory during the handshake with the master; retrying", error);
     }
 
     private void converse(Stream from, byte[] bytes, int offset, int length) {
@@ -576,7 +571,7 @@ final class MasterLink implements StreamHandler {
 
         @Override
         public void onNonsense(ProtocolError error) {
-            drop("master " + master + " makes no sense: " + error.getMessage());
+            drop("protocol error from master " + master + ": " + error.getMessage());
         }
     }
 }

@@ -62,7 +62,7 @@ final class ReplicaLink {
         this.connection = connection;
         Stream under = connection.stream();
         if (under == null) {
-            throw new CommandError("ERR a replica needs a connection of its own");
+            throw new CommandError("ERR replication requires a client connection");
         }
         this.stream = under;
     }

@@ -1,6 +1,5 @@
 package io.clusterjar.replication;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.NodeLog;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.config.ConfigKey;
@@ -12,8 +11,6 @@ import io.clusterjar.net.Net;
 import io.clusterjar.persistence.Source;
 import io.clusterjar.persistence.Spool;
 import io.clusterjar.protocol.RespWriter;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A lost link is opened again at once when it had been in sync, else at the next second.
  */
 final class ReplicaSide implements MasterLink.Owner {
-    private static final Logger LOG = LazyLogger.of(ReplicaSide.class);
-
     private final Replication replication;
     private final Net net;
     private final MasterLinkLog lines;
@@ -372,9 +367,9 @@ final class ReplicaSide implements MasterLink.Owner {
         replication.loseTrack();
         MasterLink current = link;
         if (current != null) {
-            current.drop("no memory for the stream of master " + master);
+            current.drop("out of memory applying the replication stream of master " + master);
         }
-        Warnings.log(LOG, Level.WARNING, "no memory for what the master says: the node begins anew with it", error);
+        Warnings.log(log(), "Out of memory applying the replication stream; starting a full resync", error);
     }
 
     /** What was applied is now part of this node's history too. A transaction counts when it is whole. */

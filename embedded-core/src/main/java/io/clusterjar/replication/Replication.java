@@ -1,6 +1,5 @@
 package io.clusterjar.replication;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.RedisVersion;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.config.ConfigKey;
@@ -23,8 +22,6 @@ import io.clusterjar.protocol.RespWriter;
 import io.clusterjar.time.Clock;
 import io.clusterjar.time.RandomSource;
 import io.clusterjar.time.Timers;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * of the turn, before the replies do. Used on the node's own thread only.
  */
 public final class Replication implements Replicator, Feed {
-    private static final Logger LOG = LazyLogger.of(Replication.class);
     private static final long CRON_PERIOD_MS = 1000;
     private static final byte[] PING = bytes("ping");
 
@@ -424,7 +420,8 @@ public final class Replication implements Replicator, Feed {
             } catch (OutOfMemoryError e) {
                 engine.memory().await();
                 replicas.disconnectAll(); // nobody knows who has got what: they come again, and go on from the backlog
-                Warnings.log(LOG, Level.WARNING, "no memory for what replicas are to get: their links are closed", e);
+                Warnings.log(
+                        engine.log(), "Out of memory sending the replication stream; disconnecting the replicas", e);
             }
             turn.truncate(0);
         }
@@ -466,7 +463,7 @@ public final class Replication implements Replicator, Feed {
         } catch (OutOfMemoryError e) {
             engine.memory().await();
             loseTrack(); // what it was about to tell the replicas may be cut short
-            Warnings.log(LOG, Level.WARNING, "no memory to look after links of replication: in a second again", e);
+            Warnings.log(engine.log(), "Out of memory checking the replication links; retrying in 1s", e);
         }
     }
 

@@ -55,7 +55,7 @@ final class Transfer {
         while (sentBytes < allowed && stream.queuedBytes() < WINDOW_BYTES) {
             int count = rdb.read(piece, 0, (int) Math.min(piece.length, allowed - sentBytes));
             if (count <= 0) {
-                throw Disk.failure("the snapshot has become shorter than it was");
+                throw Disk.failure("the RDB file was truncated during the transfer");
             }
             stream.write(piece, 0, count);
             sentBytes += count;

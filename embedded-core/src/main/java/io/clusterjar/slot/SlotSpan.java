@@ -10,7 +10,8 @@ public record SlotSpan(int first, int last) {
     /** Checks the bounds. */
     public SlotSpan {
         if (first < 0 || last < first || last >= Slots.COUNT) {
-            throw new IllegalArgumentException("first=" + first + " last=" + last + " is no range of slots");
+            throw new IllegalArgumentException(
+                    "first=" + first + " last=" + last + " is not a valid slot range within 0..16383");
         }
     }
 

@@ -176,7 +176,7 @@ abstract class Buckets {
             }
             int more = (int) (in[at + 1] >>> Integer.SIZE);
             if (more == 0) {
-                throw new IllegalArgumentException("no entry of this table is at " + from);
+                throw new IllegalArgumentException("no table entry at position " + from);
             }
             in = overflows.segment(more);
             at = BucketSegments.offset(more);

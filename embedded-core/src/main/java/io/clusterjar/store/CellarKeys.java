@@ -259,7 +259,8 @@ final class CellarKeys extends Keys {
             int number = number(position);
             Value value = objects.get(number);
             ticket = copies.remove(number);
-            assert ticket == Cellar.NONE || cellar.holds(ticket, value) : "a value has changed without a word";
+            assert ticket == Cellar.NONE || cellar.holds(ticket, value)
+                    : "value was modified without invalidating its off-heap copy";
             if (ticket == Cellar.NONE) {
                 ticket = cellar.put(value);
             }

@@ -103,7 +103,8 @@ public final class Database {
 
     void read(ImageIn in, Cellar cellar) {
         if (in.number() != (bySlot ? 1 : 0)) {
-            throw new CorruptImage("it is that of a node " + (bySlot ? "without" : "with") + " cluster mode");
+            throw new CorruptImage(
+                    "the checkpoint was written by a node " + (bySlot ? "without" : "with") + " cluster mode");
         }
         Keys read = new CellarKeys(in.number(), bySlot, unsettled, cellar);
         read.makeIn(memory);
@@ -224,7 +225,7 @@ public final class Database {
     /** Exchanges all keys with {@code other}, which was made alike; both keep their numbers. */
     public void swapContent(Database other) {
         if (bySlot || other.bySlot) {
-            throw new IllegalArgumentException("databases that are chained by slot cannot be swapped");
+            throw new IllegalArgumentException("databases cannot be swapped in cluster mode");
         }
         exchange(other);
     }

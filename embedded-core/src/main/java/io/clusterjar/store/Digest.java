@@ -20,7 +20,7 @@ public final class Digest {
         try {
             sha1 = MessageDigest.getInstance("SHA-1");
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java platform has SHA-1", e);
+            throw new AssertionError("SHA-1 is not available in this JVM", e);
         }
     }
 

@@ -51,7 +51,7 @@ public final class ImageIn {
         endAt = lengthBytes - Long.BYTES;
         long headBytes = endAt < Long.BYTES ? 0 : Bytes.longLe(this.first.bytes(Long.BYTES), 0);
         if (headBytes < Long.BYTES || headBytes > Math.min(endAt, Integer.MAX_VALUE - Long.BYTES)) {
-            throw new CorruptImage("its head is " + headBytes + " bytes long");
+            throw new CorruptImage("invalid checkpoint header length " + headBytes);
         }
         head = new byte[(int) headBytes];
         Bytes.putLongLe(head, 0, headBytes);
@@ -66,7 +66,7 @@ public final class ImageIn {
 
     private int take(int bytes) {
         if (bytes > head.length - headAt) {
-            throw new CorruptImage("its head ends too early");
+            throw new CorruptImage("truncated checkpoint header");
         }
         headAt += bytes;
         return headAt - bytes;
@@ -76,7 +76,7 @@ public final class ImageIn {
     public int count() {
         long value = number();
         if (value < 0 || value > Integer.MAX_VALUE) {
-            throw new CorruptImage("a count is " + value);
+            throw new CorruptImage("invalid count " + value);
         }
         return (int) value;
     }
@@ -85,7 +85,7 @@ public final class ImageIn {
     int length() {
         int length = count();
         if (length > (head.length - headAt) / Long.BYTES) {
-            throw new CorruptImage("a list of " + length + " is longer than the rest");
+            throw new CorruptImage("list length " + length + " exceeds the checkpoint header");
         }
         return length;
     }
@@ -116,7 +116,7 @@ public final class ImageIn {
 
     private void block(long lengthBytes, Consumer<Part> reader) {
         if (lengthBytes > endAt - blockAt) {
-            throw new CorruptImage("a block of " + lengthBytes + " bytes is longer than the rest");
+            throw new CorruptImage("a block of " + lengthBytes + " bytes exceeds the checkpoint file");
         }
         blocks.add(new Block(blockAt, reader));
         blockAt += lengthBytes;
@@ -129,7 +129,7 @@ public final class ImageIn {
      */
     public void end() {
         if (headAt != head.length || blockAt != endAt) {
-            throw new CorruptImage("it is longer than it should be");
+            throw new CorruptImage("unexpected data at the end of the checkpoint");
         }
         long[] sums = new long[blocks.size()];
         AtomicInteger next = new AtomicInteger();
@@ -141,7 +141,7 @@ public final class ImageIn {
         }
         first.goTo(endAt);
         if (!Arrays.equals(first.bytes(Long.BYTES), sum.bytes())) {
-            throw new CorruptImage("its checksum is wrong");
+            throw new CorruptImage("wrong checkpoint checksum");
         }
     }
 
@@ -185,7 +185,7 @@ public final class ImageIn {
             for (int done = 0; done < length; ) {
                 int count = origin.read(into, offset + done, length - done);
                 if (count <= 0) {
-                    throw new CorruptImage("it ends too early");
+                    throw new CorruptImage("truncated checkpoint");
                 }
                 crc.update(into, offset + done, count);
                 done += count;

@@ -40,7 +40,7 @@ public final class Intset {
      */
     public static Intset wrap(byte[] bytes) {
         if (bytes.length < HEADER) {
-            throw new CorruptEncoding("intset ends too early", bytes.length);
+            throw new CorruptEncoding("truncated intset", bytes.length);
         }
         int width = Bytes.intLe(bytes, 0);
         if (width != 2 && width != 4 && width != 8) {
@@ -48,12 +48,12 @@ public final class Intset {
         }
         long size = Bytes.intLe(bytes, 4) & 0xffffffffL;
         if (HEADER + size * width != bytes.length) {
-            throw new CorruptEncoding("intset's count is not that of its bytes", 4);
+            throw new CorruptEncoding("intset count does not match its size", 4);
         }
         Intset set = new Intset(bytes, width, (int) size);
         for (int i = 1; i < set.size; i++) {
             if (set.get(i) <= set.get(i - 1)) {
-                throw new CorruptEncoding("intset is not in order", HEADER + i * width);
+                throw new CorruptEncoding("intset is not sorted", HEADER + i * width);
             }
         }
         return set;

@@ -89,7 +89,7 @@ public final class Keyspace {
     public void read(ImageIn in, Cellar cellar) {
         long count = in.number();
         if (count != databases.length) {
-            throw new CorruptImage(count + " databases instead of " + databases.length);
+            throw new CorruptImage("the checkpoint has " + count + " databases, expected " + databases.length);
         }
         for (Database database : databases) {
             database.read(in, cellar);
@@ -161,7 +161,7 @@ public final class Keyspace {
      */
     public Picture picture(Picture.Viewer viewer) {
         if (picture != null) {
-            throw new IllegalStateException("a picture of the keys is in progress");
+            throw new IllegalStateException("a snapshot is already in progress");
         }
         Picture begun = new Picture(this, viewer);
         picture = begun;

@@ -375,7 +375,7 @@ public final class ListValue extends Value {
         private ListNode node() {
             ListNode at = node;
             if (at == null) {
-                throw new IllegalStateException("cursor stands on no element");
+                throw new IllegalStateException("cursor is not positioned on an element");
             }
             return at;
         }

@@ -379,7 +379,7 @@ public final class Listpack implements ListNode.Pack {
 
     private void checkOwn() {
         if (inPage) {
-            throw new IllegalStateException("a listpack in a page is not to be changed there");
+            throw new IllegalStateException("a listpack stored in a page is read-only");
         }
     }
 

@@ -11,14 +11,14 @@ final class ListpackCheck {
     /** Checks a whole listpack; returns how many entries it has. */
     static int check(byte[] bytes) {
         if (bytes.length < HEADER + 1) {
-            throw new CorruptEncoding("listpack ends too early", bytes.length);
+            throw new CorruptEncoding("truncated listpack", bytes.length);
         }
         if (Bytes.intLe(bytes, 0) != bytes.length) {
-            throw new CorruptEncoding("listpack's length is not that of its bytes", 0);
+            throw new CorruptEncoding("listpack length does not match its size", 0);
         }
         int end = bytes.length - 1;
         if ((bytes[end] & 0xff) != 0xff) {
-            throw new CorruptEncoding("listpack has no end mark", end);
+            throw new CorruptEncoding("listpack has no terminator", end);
         }
         int count = 0;
         int at = HEADER;
@@ -28,7 +28,7 @@ final class ListpackCheck {
         }
         int said = Bytes.shortLe(bytes, 4);
         if (said != 65535 && said != count) {
-            throw new CorruptEncoding("listpack's count is not that of its entries", 4);
+            throw new CorruptEncoding("listpack count does not match its entries", 4);
         }
         return count;
     }
@@ -39,7 +39,7 @@ final class ListpackCheck {
             throw new CorruptEncoding("listpack entry of unknown encoding", at);
         }
         if (at + head > end) {
-            throw new CorruptEncoding("listpack entry ends too early", at);
+            throw new CorruptEncoding("truncated listpack entry", at);
         }
         int length = ListpackEntry.encodedBytes(bytes, at);
         if (length < 0 || length > end - at) {
@@ -53,7 +53,7 @@ final class ListpackCheck {
         for (int i = 0; i < backlen; i++) {
             int bits = length >>> 7 * (backlen - 1 - i) & 0x7f;
             if (bytes[at + length + i] != (byte) (i == 0 ? bits : bits | 0x80)) {
-                throw new CorruptEncoding("listpack entry's two lengths differ", at + length + i);
+                throw new CorruptEncoding("listpack entry length does not match its back length", at + length + i);
             }
         }
         return next;

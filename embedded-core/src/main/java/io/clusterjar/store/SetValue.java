@@ -346,7 +346,7 @@ public final class SetValue extends Value {
     private PackedTable members() {
         PackedTable all = table;
         if (all == null) {
-            throw new IllegalStateException("set is no table but " + encoding());
+            throw new IllegalStateException("expected a hashtable set, found " + encoding());
         }
         return all;
     }

@@ -343,7 +343,7 @@ public final class SortedSetValue extends Value {
     private ScoredMembers members() {
         ScoredMembers all = table;
         if (all == null) {
-            throw new IllegalStateException("sorted set is no table but " + encoding());
+            throw new IllegalStateException("expected a skiplist sorted set, found " + encoding());
         }
         return all;
     }

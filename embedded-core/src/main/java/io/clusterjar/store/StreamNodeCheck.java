@@ -21,7 +21,7 @@ final class StreamNodeCheck {
         long fields = count();
         skip(fields);
         if (number() != 0) {
-            throw corrupt("stream node's master entry has no end mark");
+            throw corrupt("stream node's master entry has no terminator");
         }
         long liveFound = 0;
         long found = 0;
@@ -30,7 +30,7 @@ final class StreamNodeCheck {
             found++;
         }
         if (liveFound != live || found - liveFound != deleted) {
-            throw corrupt("stream node's counts are not those of its entries");
+            throw corrupt("stream node counts do not match its entries");
         }
     }
 
@@ -43,7 +43,7 @@ final class StreamNodeCheck {
         long fields = same ? masterFields : count();
         skip(same ? fields : 2 * fields);
         if (number() != StreamNode.FIXED_PARTS + (same ? fields : 2 * fields + 1)) {
-            throw corrupt("stream entry's length is not that of its parts");
+            throw corrupt("stream entry length does not match its elements");
         }
         return (flags & StreamNode.DELETED) == 0;
     }
@@ -51,14 +51,14 @@ final class StreamNodeCheck {
     private long count() {
         long count = number();
         if (count < 0 || count > pack.count()) {
-            throw corrupt("stream entry with an impossible number of fields");
+            throw corrupt("stream entry has an invalid field count");
         }
         return count;
     }
 
     private long number() {
         if (at == Listpack.NONE || !pack.isInteger(at)) {
-            throw corrupt("stream node lacks a number");
+            throw corrupt("expected an integer in stream node");
         }
         long value = pack.integer(at);
         at = pack.next(at);
@@ -68,7 +68,7 @@ final class StreamNodeCheck {
     private void skip(long parts) {
         for (long i = 0; i < parts; i++) {
             if (at == Listpack.NONE) {
-                throw corrupt("stream node ends too early");
+                throw corrupt("truncated stream node");
             }
             at = pack.next(at);
         }

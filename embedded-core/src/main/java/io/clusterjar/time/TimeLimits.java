@@ -20,7 +20,7 @@ public final class TimeLimits {
      */
     public static Duration check(String name, Duration value) {
         if (value.isNegative()) {
-            throw new IllegalArgumentException(name + "=" + value + " is negative");
+            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must not be negative");
         }
         return checkSize(name, value);
     }
@@ -33,7 +33,7 @@ public final class TimeLimits {
      */
     public static Duration checkSize(String name, Duration value) {
         if (value.compareTo(MAX_TIME) > 0 || value.compareTo(MIN_TIME) < 0) {
-            throw new IllegalArgumentException(name + "=" + value + " is more than fifty years, " + MAX_TIME);
+            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " exceeds the limit of 50 years");
         }
         return value;
     }

@@ -2,49 +2,87 @@ package io.clusterjar.config;
 
 import io.clusterjar.testing.Page;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/configuration-parameters.md} tells of every parameter of Redis 7.2 what it does here. */
+/** Generates {@code docs/reference/configuration-parameters.md} from {@link ConfigKey}. */
 class ParametersPageTest {
+    private static final String INTRODUCTION = """
+            # Configuration parameters
+
+            A node knows every parameter of Redis 7.2, with the same ranges and error replies. Set a parameter with
+            `config(name, value)` on a [builder](builder-options.md), with the `config` attribute of an
+            [annotation](annotations.md), or with `CONFIG SET`. Aliases such as `slave-read-only` also work.
+
+            An embedded node treats each parameter in one of three ways:
+
+            - [Supported](#supported): the parameter has the same effect as in Redis.
+            - [Ignored](#ignored): the value is validated and `CONFIG GET` returns it, but it has no effect.
+            - [Rejected](#rejected): any value other than the default is an error.
+
+            The tables show the defaults of Redis. Embedded nodes [change a few](differences-from-redis.md#defaults), and
+            the builder sets the ports and `cluster-enabled`. The [standalone server](../guides/standalone-server.md) also
+            supports process-level parameters such as `dir`, `logfile`, `daemonize` and `unixsocket`.
+
+            This page is generated from the parameter table.
+
+            ## Supported
+
+            | Name | Type | Default | `CONFIG SET` |
+            |---|---|---|---|
+            """;
+    private static final String REASON_HEADER = "| Name | Default | Reason |\n|---|---|---|\n";
+
     @Test
-    void shouldBeTrue() throws IOException {
-        List<String> acting = new ArrayList<>();
-        Map<String, List<String>> refused = new TreeMap<>();
-        Map<String, List<String>> idle = new TreeMap<>();
-        for (ConfigKey key : ConfigKey.values()) {
+    void shouldListEveryParameter() throws IOException {
+        StringBuilder supported = new StringBuilder(INTRODUCTION);
+        StringBuilder ignored = new StringBuilder("\n## Ignored\n\n" + REASON_HEADER);
+        StringBuilder rejected = new StringBuilder("\n## Rejected\n\n" + REASON_HEADER);
+        List<ConfigKey> keys = Arrays.stream(ConfigKey.values())
+                .sorted(Comparator.comparing(ConfigKey::configName))
+                .toList();
+        for (ConfigKey key : keys) {
+            String name = "`" + key.configName() + "`";
+            String preset = key.preset().isEmpty() ? "empty" : "`" + key.preset() + "`";
             String refusal = WithoutEffect.refusal(key);
             String excuse = WithoutEffect.excuse(key);
-            String name = "`" + key.configName() + "`";
             if (refusal != null) {
-                refused.computeIfAbsent(refusal, none -> new ArrayList<>()).add(name);
+                rejected.append(row(name, preset, reason(key, refusal)));
             } else if (excuse != null) {
-                idle.computeIfAbsent(excuse, none -> new ArrayList<>()).add(name);
+                ignored.append(row(name, preset, reason(key, excuse)));
             } else {
-                acting.add(name);
+                supported.append(row(name, type(key.kind()), preset, key.immutable() ? "no" : "yes"));
             }
         }
-        StringBuilder page = new StringBuilder("""
-                # Parameters
-
-                Every parameter of Redis 7.2, in `CONFIG`, a builder's `config(..)` and an annotation's `config`. All are known, with Redis' ranges, defaults and errors. A test writes this page and
-                keeps it true. [Settings](settings.md) covers files and the differences between engines.
-
-                ## Those that act as in Redis
-
-                """);
-        page.append(String.join(", ", acting)).append("\n\n## Those that take no other value than their default\n\n");
-        table(page, refused);
-        page.append("\n## Those that are taken and show nowhere\n\n");
-        table(page, idle);
-        Page.check("reference/configuration-parameters.md", page.toString());
+        Page.check("reference/configuration-parameters.md", supported.toString() + ignored + rejected);
     }
 
-    private static void table(StringBuilder page, Map<String, List<String>> reasons) {
-        page.append("| parameters | why |\n|---|---|\n");
-        reasons.forEach((reason, names) -> page.append("| " + String.join(", ", names) + " | " + reason + " |\n"));
+    /** Two parameters are rejected with an error text of Redis, which does not explain the actual reason. */
+    private static String reason(ConfigKey key, String message) {
+        return switch (key) {
+            case ACTIVEDEFRAG -> "Active defragmentation requires jemalloc";
+            case LOCALE_COLLATE -> "Collation locales are not supported";
+            default -> Character.toUpperCase(message.charAt(0)) + message.substring(1);
+        };
+    }
+
+    private static String type(ConfigKind kind) {
+        return switch (kind) {
+            case BOOL -> "yes/no";
+            case INTEGER, OCTAL -> "integer";
+            case MEMORY -> "bytes";
+            case MEMORY_OR_PERCENT -> "bytes or percentage";
+            case ENUM -> "enum";
+            case SHUTDOWN, EVENTS -> "flags";
+            case SAVE, OUTPUT_LIMITS, OOM_SCORES, PERCENTILES, ADDRESSES, MASTER -> "list";
+            case FILE_NAME -> "file name";
+            case TEXT, HOST_NAME, NODE_NAME, PROC_TITLE -> "string";
+        };
+    }
+
+    private static String row(String... cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
     }
 }

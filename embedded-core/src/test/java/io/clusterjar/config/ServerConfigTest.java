@@ -137,7 +137,7 @@ class ServerConfigTest {
     void shouldNameTheNearestParameterWhenTheNameIsUnknown() {
         assertThatThrownBy(() -> config.set("cluster-node-timout", "1"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("no parameter is called cluster-node-timout; did you mean cluster-node-timeout?");
+                .hasMessage("Unknown parameter cluster-node-timout; did you mean cluster-node-timeout?");
     }
 
     @Test

@@ -72,7 +72,7 @@ class WithoutEffectTest {
     @CsvSource({
         "activedefrag, yes, modified Jemalloc",
         "unixsocket, /tmp/s, TCP ports only",
-        "loadmodule, x.so, loads no modules"
+        "loadmodule, x.so, modules cannot be loaded"
     })
     void shouldSayWhyWhatIsWantedIsNotToBeHad(String name, String value, String reason) {
         assertThatThrownBy(() -> new ServerConfig().set(name, value)).hasMessageContaining(reason);

@@ -84,6 +84,6 @@ class CheckpointsTest {
 
         assertThatThrownBy(this::life)
                 .isInstanceOf(UncheckedIOException.class)
-                .hasMessage("the append only file in /data cannot be begun");
+                .hasMessage("Cannot create the append only file in /data");
     }
 }

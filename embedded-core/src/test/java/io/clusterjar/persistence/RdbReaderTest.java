@@ -151,7 +151,7 @@ class RdbReaderTest {
         assertThat(loader.loaded()).isEqualTo(1);
         assertThatThrownBy(() -> load(Bytes.fromHex(file + "190168")))
                 .isInstanceOf(CorruptRdb.class)
-                .hasMessage("hash whose fields expire, as of Redis 7.4: value of unknown type 25 at byte 23");
+                .hasMessage("hash field expiration (Redis 7.4) is not supported: value of unknown type 25 at byte 23");
     }
 
     @Test
@@ -200,10 +200,10 @@ class RdbReaderTest {
         RdbLoader small = loader(new Keyspace(1, 1, false), NOW_MS, false);
         assertThatThrownBy(() -> RdbReader.readAll(file, small, EncodingLimits.DEFAULT))
                 .isInstanceOf(CorruptRdb.class)
-                .hasMessageContaining("database 1 is not one of 1");
+                .hasMessageContaining("database 1 is out of range for databases=1");
         String twice = HEAD + "00016bc007" + "00016bc007" + "ff0000000000000000";
         assertThatThrownBy(() -> load(Bytes.fromHex(twice)))
                 .isInstanceOf(CorruptRdb.class)
-                .hasMessageContaining("key 'k' is there twice at byte 14");
+                .hasMessageContaining("duplicate key 'k' at byte 14");
     }
 }

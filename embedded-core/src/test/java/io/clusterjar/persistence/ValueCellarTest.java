@@ -309,6 +309,6 @@ class ValueCellarTest {
 
         assertThatThrownBy(() -> cellar.resume(again.awayCount(), again::forEachTicket, false))
                 .isInstanceOf(BlobStore.CorruptBlobs.class)
-                .hasMessage("1 pieces of values are missing");
+                .hasMessage("1 off-heap value chunks are missing");
     }
 }

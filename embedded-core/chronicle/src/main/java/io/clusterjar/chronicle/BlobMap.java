@@ -53,7 +53,7 @@ final class BlobMap {
         byte[] made = map.get(SIZE);
         if (made == null) {
             map.close();
-            throw new CorruptBlobs(file + " was not made to its end", null);
+            throw new CorruptBlobs(file + " is incomplete: its size record is missing", null);
         }
         size = new MapSize(Bytes.longLe(made, 0), (int) Bytes.longLe(made, Long.BYTES));
     }
@@ -69,7 +69,7 @@ final class BlobMap {
             Files.move(making, file, StandardCopyOption.ATOMIC_MOVE);
             return new BlobMap(file, builder(size).createPersistedTo(file.toFile()));
         } catch (IOException e) {
-            throw new UncheckedIOException("making " + file + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot create " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -115,7 +115,7 @@ final class BlobMap {
         } catch (ChronicleHashRecoveryFailedException e) {
             throw new CorruptBlobs(file + " cannot be recovered", e);
         } catch (IOException e) {
-            throw new UncheckedIOException("opening " + file + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot open " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -139,7 +139,7 @@ final class BlobMap {
                     && !SizePrefixedBlob.isReady(word.getInt(0))) {
                 int ready = word.getInt(0) & ~SizePrefixedBlob.NOT_COMPLETE;
                 if (!SizePrefixedBlob.isReady(ready)) {
-                    throw new CorruptBlobs(file + " has lost its head", null);
+                    throw new CorruptBlobs(file + " has a corrupt header", null);
                 }
                 word.putInt(0, ready).rewind();
                 channel.write(word, SizePrefixedBlob.SIZE_WORD_OFFSET);
@@ -151,7 +151,7 @@ final class BlobMap {
         byte[] summary = map.remove(SUMMARY);
         if (summary == null) {
             map.close();
-            throw new CorruptBlobs(file + " was not closed in order", null);
+            throw new CorruptBlobs(file + " was not closed cleanly", null);
         }
         last = Bytes.longLe(summary, 0);
         bytes = Bytes.longLe(summary, Long.BYTES);
@@ -207,7 +207,7 @@ final class BlobMap {
             map.put(number, piece);
             return true;
         } catch (RuntimeException e) { // there is none of its own for this
-            LOG.log(Level.WARNING, file + " takes no more values: " + e.getMessage());
+            LOG.log(Level.WARNING, "Cannot store more values in " + file + ": " + e.getMessage());
             refuses = true;
             return false;
         }
@@ -241,7 +241,7 @@ final class BlobMap {
         try {
             return Files.size(file);
         } catch (IOException e) {
-            throw new UncheckedIOException("measuring " + file + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot read the size of " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -250,12 +250,13 @@ final class BlobMap {
         boolean whole = put(SUMMARY, two(lastNumber, bytes));
         letGo();
         if (!whole) {
-            throw new UncheckedIOException(new IOException("closing " + file + ": there is no room for its summary"));
+            throw new UncheckedIOException(
+                    new IOException("Cannot close " + file + ": no space for the summary record"));
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         } catch (IOException e) {
-            throw new UncheckedIOException("writing " + file + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot fsync " + file + ": " + e.getMessage(), e);
         }
     }
 

@@ -6,24 +6,29 @@ import java.nio.file.Path;
 import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
 import org.jspecify.annotations.Nullable;
 
-/** Opens stores in Chronicle Map, after a look at whether the JVM lets it work. */
+/**
+ * Service provider that stores off-heap values in Chronicle Map, after checking the required JVM flags. Applications
+ * use {@code io.clusterjar.ChronicleStorage} instead of this class. Thread-safe.
+ *
+ * @since 0.1.0
+ */
 public final class ChronicleBlobStores implements BlobStoreProvider {
     private static final String MAP = "net.openhft.chronicle.map.ChronicleMap";
-    /** Chronicle's libraries tell their makers that they are used, unless this is set before. */
+    /** Disables the usage analytics of the Chronicle libraries. Must be set before they initialize. */
     private static final String NO_ANALYTICS = "chronicle.analytics.disable";
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** Creates the provider. Called by {@link java.util.ServiceLoader}. */
     public ChronicleBlobStores() {}
 
     @Override
     public BlobStore.Opener opener(String directory, long entries, int averageBytes) {
         JvmFlags.check(moduleOfMap(), !PreparedClass.define());
         System.setProperty(NO_ANALYTICS, "true");
-        BackgroundResourceReleaser.releasePendingResources(); // its class cannot begin when the JVM ends
+        BackgroundResourceReleaser.releasePendingResources(); // this class cannot initialize during JVM shutdown
         return new Opener(Path.of(directory), MapSize.of(entries, averageBytes));
     }
 
-    /** The module of the library, none of whose classes is initialized for that. */
+    /** Returns the module of Chronicle Map without initializing any of its classes. */
     private static Module moduleOfMap() {
         try {
             return Class.forName(MAP, false, ChronicleBlobStores.class.getClassLoader())
@@ -33,7 +38,7 @@ public final class ChronicleBlobStores implements BlobStoreProvider {
         }
     }
 
-    /** One node's, which may die and come again while the JVM lives: what it had open is let go then. */
+    /** Opens the store of one node. When the node restarts, the files of its previous run are closed first. */
     private static final class Opener implements BlobStore.Opener {
         private final Path directory;
         private final MapSize size;

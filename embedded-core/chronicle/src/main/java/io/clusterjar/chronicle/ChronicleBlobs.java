@@ -127,7 +127,7 @@ final class ChronicleBlobs implements BlobStore {
             }
             Files.deleteIfExists(directory.resolve(BlobMap.MAKING));
         } catch (IOException e) {
-            throw new UncheckedIOException("deleting the values in " + directory + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot delete the value files in " + directory + ": " + e.getMessage(), e);
         }
     }
 

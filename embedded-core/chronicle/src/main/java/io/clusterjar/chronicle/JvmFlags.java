@@ -49,13 +49,13 @@ final class JvmFlags {
      */
     static void check(Module user, boolean compiles) {
         if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
-            throw new IllegalStateException("Chronicle Map needs the Java compiler, which this Java runtime lacks: run "
-                    + "a JDK, or make the runtime with the module jdk.compiler");
+            throw new IllegalStateException("Chronicle Map requires the Java compiler. Run on "
+                    + "a JDK, or add the module jdk.compiler to the runtime image.");
         }
         if (needed(compiles).stream().anyMatch(flag -> !flag.isGivenTo(user))) {
-            throw new IllegalStateException("Chronicle Map needs this JVM to be started with\n" + line(user, compiles)
-                    + "\nas arguments of java, in JDK_JAVA_OPTIONS, or as Add-Opens and Add-Exports in the manifest of a "
-                    + "jar that is run by java -jar");
+            throw new IllegalStateException("Chronicle Map requires these JVM flags:\n" + line(user, compiles)
+                    + "\nPass them to java, set them in JDK_JAVA_OPTIONS, or declare Add-Opens and Add-Exports in the "
+                    + "manifest of an executable jar.");
         }
     }
 

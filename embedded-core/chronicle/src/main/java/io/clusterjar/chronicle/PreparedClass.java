@@ -64,9 +64,9 @@ final class PreparedClass {
     }
 
     /**
-     * Makes it: a step of the build.
+     * Generates and compiles the class. Called by the build.
      *
-     * @param args the directory of this module's classes, where it goes
+     * @param args the class output directory of this module
      */
     public static void main(String[] args) throws ReflectiveOperationException, IOException {
         Class<?> state = Class.forName(PACKAGE + "." + INTERFACE);

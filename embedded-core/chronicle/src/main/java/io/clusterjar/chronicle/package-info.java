@@ -1,6 +1,6 @@
 /**
- * Keeps what embedded nodes have no room for on the heap in files that Chronicle Map maps into memory. There is nothing
- * to call here: {@code io.clusterjar.ChronicleStorage} finds it on the class path.
+ * Off-heap value storage in memory-mapped Chronicle Map files. Applications do not call this package:
+ * {@code io.clusterjar.ChronicleStorage} loads it as a service.
  */
 @NullMarked
 package io.clusterjar.chronicle;

@@ -24,7 +24,7 @@ class JvmFlagsTest {
 
         String line =
                 told.lines().filter(text -> text.startsWith("--")).findFirst().orElse(told);
-        assertThat(told).startsWith("clusterjar cannot start: Chronicle Map needs this JVM to be started with\n");
+        assertThat(told).startsWith("clusterjar cannot start: Chronicle Map requires these JVM flags:\n");
         assertThat(JavaProcess.run(JavaProcess.of(List.of(line.split(" ")), OneKey.class, directory.toString())))
                 .isEqualToIgnoringNewLines("read 1000");
     }

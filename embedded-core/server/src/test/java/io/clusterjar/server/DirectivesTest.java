@@ -245,7 +245,7 @@ class DirectivesTest {
                 "include missing.conf    | Can't open config file",
                 "dir \"\"                  | No such file or directory",
                 "clutser-enabled yes     | did you mean cluster-enabled?",
-                "loadmodule /x.so        | this server loads no modules",
+                "loadmodule /x.so        | modules cannot be loaded",
             })
     void shouldSayMoreThanRedisWhenThatHelps(String line, String reason) {
         assertThatExceptionOfType(ConfigError.class)

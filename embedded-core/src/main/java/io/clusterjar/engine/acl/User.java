@@ -138,7 +138,7 @@ public final class User {
         try {
             return Bytes.hex(MessageDigest.getInstance("SHA-256").digest(password));
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java platform has SHA-256", e);
+            throw new AssertionError("SHA-256 is not available in this JVM", e);
         }
     }
 

@@ -117,7 +117,7 @@ public final class Users {
     public void apply(String name, String rule) {
         User user = byName.get(name);
         if (user == null) {
-            throw new IllegalArgumentException("name=" + name + " is no user");
+            throw new IllegalArgumentException("name=" + name + " is not a known user");
         }
         user.apply(rule);
     }

@@ -118,7 +118,7 @@ final class AofBase {
         Disk.Appender written = file;
         file = null;
         if (written == null) {
-            throw new IllegalStateException("nothing was written");
+            throw new IllegalStateException("no AOF base file is open");
         }
         long lengthBytes = written.lengthBytes();
         written.close();

@@ -150,7 +150,7 @@ final class AofFiles {
         AofManifest next = from.withBase(baseName(), asRdb, increments);
         AofManifest.Part base = next.base();
         if (base == null) {
-            throw new IllegalStateException("no base");
+            throw new IllegalStateException("the AOF has no base file");
         }
         disk.rename(temporary(), fileOf(base));
         save(next);

@@ -210,7 +210,7 @@ final class AofLoader implements Load {
         }
         if (!last) {
             throw new CorruptAof("Fatal error: the truncated file is not the last file: " + path
-                    + " ends in the midst of what begins at byte " + validBytes);
+                    + " ends inside the command or transaction that starts at byte " + validBytes);
         }
         engine.log().fault("!!! Warning: short read while loading the AOF file " + file.name() + "!!!");
         engine.log().warning("!!! Truncating the AOF " + file.name() + " at offset " + validBytes + " !!!");

@@ -189,7 +189,7 @@ final class AofReader {
             long length = Math.min(Disk.MAX_ARRAY_BYTES, Math.max(needed, 2L * buffer.length));
             if (needed > length || !memory.lends(length)) {
                 throw new CorruptAof("Unrecoverable error reading the append only file " + file + " at byte "
-                        + (base + start) + ": no memory for a request of " + needed + " bytes");
+                        + (base + start) + ": out of memory reading a command of " + needed + " bytes");
             }
             target = new byte[(int) length];
         }

@@ -1,14 +1,10 @@
 package io.clusterjar.engine.aof;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.engine.Engine;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /** What is wrong with the disk, in the operating system's words: clients may not write as long as anything is. */
 final class AofTrouble {
-    private static final Logger LOG = LazyLogger.of(AofTrouble.class);
     private static final long WARN_EVERY_MS = 30_000;
 
     private final Engine engine;
@@ -23,7 +19,7 @@ final class AofTrouble {
     /** Says that something could not be written; null when it can be again. */
     void writing(@Nullable String why) {
         if (why == null && writing != null) {
-            LOG.log(Level.WARNING, "AOF write error looks solved. The AOF can be written again.");
+            engine.log().warning("AOF write error looks solved. The AOF can be written again.");
         }
         writing = why;
         engine.conditionsChanged();
@@ -62,7 +58,7 @@ final class AofTrouble {
         long nowMs = engine.clock().monotonicNs() / 1_000_000;
         if (nowMs - warnedMs >= WARN_EVERY_MS) {
             warnedMs = nowMs;
-            LOG.log(Level.WARNING, message);
+            engine.log().warning(message);
         }
     }
 

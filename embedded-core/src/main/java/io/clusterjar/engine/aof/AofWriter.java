@@ -1,6 +1,5 @@
 package io.clusterjar.engine.aof;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.engine.Engine;
@@ -9,8 +8,6 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.RespWriter;
 import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -25,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * promised what it cannot keep.
  */
 final class AofWriter {
-    private static final Logger LOG = LazyLogger.of(AofWriter.class);
     private static final long SYNC_EVERY_MS = 1000;
     /** How long {@code everysec} lets writes wait for an fsync that is under way. */
     private static final long MAX_POSTPONED_MS = 2000;
@@ -225,7 +221,7 @@ final class AofWriter {
             inBase = 0;
             open.sync();
         } catch (UncheckedIOException e) {
-            LOG.log(Level.WARNING, "Fail to fsync the AOF file: " + AofTrouble.words(e));
+            engine.log().warning("Fail to fsync the AOF file: " + AofTrouble.words(e));
             takeBack(open); // it may be tried again, when there is room
         }
     }
@@ -369,9 +365,8 @@ final class AofWriter {
     private void failedToWrite(Disk.Appender to, UncheckedIOException failure) {
         trouble.warn("Error writing to the AOF file: " + AofTrouble.words(failure));
         if (always) {
-            LOG.log(
-                    Level.WARNING,
-                    "Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
+            engine.log()
+                    .warning("Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...");
             throw failure;
         }
         takeBack(to);
@@ -495,11 +490,10 @@ final class AofWriter {
         release();
     }
 
-    private static RuntimeException cannotLast(Throwable failure) {
-        LOG.log(
-                Level.WARNING,
-                "Can't persist AOF for fsync error when the AOF fsync policy is 'always': " + AofTrouble.words(failure)
-                        + ". Exiting...");
+    private RuntimeException cannotLast(Throwable failure) {
+        engine.log()
+                .warning("Can't persist AOF for fsync error when the AOF fsync policy is 'always': "
+                        + AofTrouble.words(failure) + ". Exiting...");
         return failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
     }
 

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.aof;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ConfigRefused;
 import io.clusterjar.config.ServerConfig;
@@ -18,8 +17,6 @@ import io.clusterjar.persistence.RdbInfo;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * node's own thread only.
  */
 public final class AppendOnlyFile implements Feed {
-    private static final Logger LOG = LazyLogger.of(AppendOnlyFile.class);
     private static final long DISK_WARNING_INTERVAL_MS = 10_000;
     private static final long CHECK_EVERY_MS = 1000;
 
@@ -151,7 +147,7 @@ public final class AppendOnlyFile implements Feed {
     public void startAnew() {
         started = true;
         if (config.flag(ConfigKey.APPENDONLY) && !begin()) {
-            throw Disk.failure("the append only file in " + disk.path() + " cannot be begun");
+            throw Disk.failure("Cannot create the append only file in " + disk.path());
         }
     }
 
@@ -341,7 +337,7 @@ public final class AppendOnlyFile implements Feed {
         try {
             files.find();
         } catch (CorruptAof | UncheckedIOException e) {
-            LOG.log(Level.WARNING, String.valueOf(e.getMessage()));
+            engine.log().warning("Cannot enable the AOF: " + e.getMessage());
             return false;
         }
         state = State.BEGINS;
@@ -368,7 +364,7 @@ public final class AppendOnlyFile implements Feed {
                 return loader.foundAny();
             }
         } catch (CorruptAof | UncheckedIOException e) {
-            LOG.log(Level.WARNING, String.valueOf(e.getMessage()));
+            engine.log().warning("Cannot load the AOF: " + e.getMessage());
         }
         return false;
     }
@@ -388,7 +384,7 @@ public final class AppendOnlyFile implements Feed {
     @Override
     public void feed(int database, Args words) {
         String failure = saving.refusesWrites()
-                ? "the last save in the background failed"
+                ? "the last background save failed"
                 : writer.trouble().why();
         if (failure != null && engine.isReplica() && !isForAClient()) {
             applyDespite(failure);
@@ -484,7 +480,7 @@ public final class AppendOnlyFile implements Feed {
     boolean rewrite() {
         scheduled = false;
         if (state == State.ON && !writer.finish()) {
-            failed(Disk.failure("the file before cannot be made to last"));
+            failed(Disk.failure("cannot fsync the previous AOF file"));
             return false;
         }
         try {
@@ -532,7 +528,7 @@ public final class AppendOnlyFile implements Feed {
         try {
             files.removeHistory();
         } catch (UncheckedIOException e) {
-            LOG.log(Level.WARNING, "what the new base has replaced is not removed yet: " + e.getMessage());
+            engine.log().warning("Cannot remove the old AOF files after the rewrite: " + e.getMessage());
         }
         engine.log().progress("Background AOF rewrite terminated with success");
         engine.log().progress("Background AOF rewrite finished successfully");

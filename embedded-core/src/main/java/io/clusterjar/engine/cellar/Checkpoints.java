@@ -1,7 +1,6 @@
 package io.clusterjar.engine.cellar;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.Load;
@@ -21,8 +20,6 @@ import io.clusterjar.store.ImageOut;
 import io.clusterjar.store.Keyspace;
 import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -45,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The node's own thread only.
  */
 public final class Checkpoints {
-    private static final Logger LOG = LazyLogger.of(Checkpoints.class);
     private static final String IMAGE = "checkpoint";
     private static final String TEMPORARY = "temp-checkpoint";
     private static final String IN_ORDER = "ended-in-order";
@@ -148,7 +144,7 @@ public final class Checkpoints {
 
     /** What was taken up is of no use, as has turned out: begins with nothing. */
     public void giveUp(RuntimeException why) {
-        LOG.log(Level.WARNING, disk.path() + "/" + IMAGE + " is of no use: " + why.getMessage());
+        engine.log().warning("Ignoring the checkpoint " + disk.path() + "/" + IMAGE + ": " + why.getMessage());
         beginEmpty();
     }
 
@@ -170,7 +166,7 @@ public final class Checkpoints {
         boolean inOrder = pieces != null;
         ImageIn in = new ImageIn(file, again, file.lengthBytes(), engine.memory());
         if (!Arrays.equals(in.bytes(), HEAD)) {
-            throw new CorruptImage("another version has written it");
+            throw new CorruptImage("the checkpoint has an unsupported format version");
         }
         String logFile = Bytes.text(in.bytes());
         Position position = new Position(logFile, in.number());
@@ -188,19 +184,19 @@ public final class Checkpoints {
         keys.read(in, opened);
         functions.forEach(engine.libraries()::put);
         if (pieces != null && !pieces.equals(Long.toString(opened.pieces()))) {
-            throw new CorruptBlobs(pieces + " pieces of values were there, and " + opened.pieces() + " are", null);
+            throw new CorruptBlobs("expected " + pieces + " off-heap value chunks, found " + opened.pieces(), null);
         }
         opened.resume(keys.awayCount(), keys::forEachTicket, inOrder);
         if (logFile.isEmpty() || !engine.config().flag(ConfigKey.APPENDONLY)) {
             boolean logs = engine.config().flag(ConfigKey.APPENDONLY);
             if (logs && !inOrder && !log.newestPart().equals(newestPart)) {
-                throw new CorruptImage("a log was begun since");
+                throw new CorruptImage("a new AOF was started after the checkpoint");
             }
             return new Restored(RdbInfo.read(history), null);
         }
         Load tail = log.resume(position, lines);
         if (tail == null) {
-            throw new CorruptImage("the log does not reach back to it");
+            throw new CorruptImage("the AOF no longer contains the position of the checkpoint");
         }
         covered = position;
         coveredBytes = tail.loadedBytes() + position.offsetBytes();
@@ -305,18 +301,19 @@ public final class Checkpoints {
         try {
             disk.deleteLater(SAVED_SINCE);
         } catch (UncheckedIOException e) {
-            LOG.log(
-                    Level.WARNING,
-                    "what was saved before the checkpoint may be loaded in its place: " + e.getMessage());
+            engine.log()
+                    .warning(
+                            "Cannot delete the save marker; a restart may load the older RDB instead of the checkpoint: "
+                                    + e.getMessage());
         }
     }
 
     private void failed(Throwable failure) {
-        LOG.log(Level.WARNING, "no checkpoint, the one before is still good: " + failure.getMessage());
+        engine.log().warning("Cannot write a checkpoint; the previous one remains valid: " + failure.getMessage());
         try {
             disk.deleteLater(TEMPORARY); // the log needs its room
         } catch (UncheckedIOException e) {
-            LOG.log(Level.WARNING, "half a checkpoint is left: " + e.getMessage());
+            engine.log().warning("Cannot delete the incomplete checkpoint: " + e.getMessage());
         }
     }
 
@@ -362,7 +359,10 @@ public final class Checkpoints {
             Disk.Appender mark = disk.create(SAVED_SINCE);
             mark.syncLater(failure -> mark.close());
         } catch (UncheckedIOException e) {
-            LOG.log(Level.WARNING, "the last checkpoint will be loaded, not what was saved: " + e.getMessage());
+            engine.log()
+                    .warning(
+                            "Cannot create the save marker; a restart will load the last checkpoint instead of the RDB: "
+                                    + e.getMessage());
         }
     }
 

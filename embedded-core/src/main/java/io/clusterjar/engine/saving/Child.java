@@ -97,7 +97,7 @@ public final class Child {
 
     private void begin(Task newTask, Supplier<GradualSnapshot> beginning, Listener whenWritten) {
         if (task != null) {
-            throw new IllegalStateException("the child is busy with " + task);
+            throw new IllegalStateException("a snapshot is already being written for " + task);
         }
         long beganNs = engine.clock().monotonicNs();
         task = newTask;

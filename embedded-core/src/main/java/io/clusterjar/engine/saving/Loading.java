@@ -117,7 +117,7 @@ public final class Loading {
      */
     public void begin(Source newRdb, Manner newManner, boolean keepExpired, Listener whenLoaded) {
         if (loader != null) {
-            throw new IllegalStateException("an RDB is being loaded");
+            throw new IllegalStateException("an RDB is already being loaded");
         }
         rdb = newRdb;
         engine.innerCalls().whenWhole(() -> {
@@ -178,7 +178,7 @@ public final class Loading {
         } catch (CorruptRdb | UncheckedIOException e) {
             failure = String.valueOf(e.getMessage());
         } catch (OutOfMemoryError e) { // what fills the heap are the keys that are let go now
-            failure = "the heap of this JVM has no room for it";
+            failure = "the data does not fit in the JVM heap";
         }
         reader = null;
         RdbLoader ended = loader;

@@ -1,6 +1,5 @@
 package io.clusterjar.engine.saving;
 
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.config.ConfigKey;
@@ -18,8 +17,6 @@ import io.clusterjar.persistence.Source;
 import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +33,6 @@ public final class Saving implements Persistence {
     /** After a failure, how long save points wait before they try again. */
     private static final long RETRY_AFTER_SECONDS = 5;
 
-    private static final Logger LOG = LazyLogger.of(Saving.class);
     private static final String WRITE_ERROR = "Write error while saving DB to the disk: ";
 
     private final Engine engine;
@@ -177,7 +173,7 @@ public final class Saving implements Persistence {
                 return true;
             }
         } catch (CorruptRdb | UncheckedIOException e) {
-            LOG.log(Level.WARNING, "reloading failed: " + e.getMessage());
+            engine.log().warning("Cannot reload the RDB file: " + e.getMessage());
             if (loader.conflicts()) {
                 return false;
             }
@@ -436,7 +432,7 @@ public final class Saving implements Persistence {
             }
         } catch (OutOfMemoryError e) {
             engine.memory().await();
-            Warnings.log(LOG, Level.WARNING, "no memory to see whether a save is due: it is tried again", e);
+            Warnings.log(engine.log(), "Out of memory checking the save points; retrying", e);
         }
     }
 

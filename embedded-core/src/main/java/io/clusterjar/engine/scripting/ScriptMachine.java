@@ -145,8 +145,8 @@ final class ScriptMachine {
      * nothing of the node's data. It stands in the log; gives what the client is told.
      */
     static String failed(String script, RuntimeException error) {
-        Warnings.log(LOG, Level.WARNING, "an error of the machine for scripts has stopped ", script, "", error);
-        return "Script stopped by an error of the server itself, which its log tells of.";
+        Warnings.log(LOG, Level.WARNING, "Internal error in the Lua interpreter while running ", script, "", error);
+        return "Script stopped by an internal error. Check server logs.";
     }
 
     /** What an error that ends a script becomes: a table that says where it happened. */

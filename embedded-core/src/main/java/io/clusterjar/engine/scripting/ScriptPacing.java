@@ -96,10 +96,11 @@ final class ScriptPacing {
     void checkUnpausedLimit(boolean mayPause) {
         if (processor.isRealTime()) {
             if (sliceNs() >= UNPAUSED_LIMIT_NS) {
-                throw new ScriptStopped("Script stopped: it ran too long where it can't let others have their turn.");
+                throw new ScriptStopped(
+                        "Script stopped: it exceeded the time limit in a context where it can't be paused.");
             }
         } else if (sliceNs() > (mayPause ? 2 * STUCK_NS : STUCK_NS)) {
-            throw new ScriptStopped("Script stopped: it does not end, and no time passes while it runs.");
+            throw new ScriptStopped("Script stopped: it exceeded the execution limit of virtual time.");
         }
     }
 

@@ -73,7 +73,7 @@ final class ScriptRules {
         } else if (readOnly && (command.spec().flags() & (CommandFlag.WRITE | CommandFlag.MAY_REPLICATE)) != 0) {
             return "ERR Write commands are not allowed from read-only scripts.";
         } else if (calls.isForked() && command.has(CommandFlag.ADMIN)) {
-            return "ERR This command may change the node, not only its data: it takes SCRIPT DEBUG SYNC";
+            return "ERR This command may change the server state and requires SCRIPT DEBUG SYNC";
         }
         boolean writes = command.has(CommandFlag.WRITE);
         if (writes && !calls.canTellMore()) {

@@ -1,7 +1,6 @@
 package io.clusterjar.engine.server;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ConfigSource;
@@ -14,8 +13,6 @@ import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.pubsub.Subscriptions;
 import io.clusterjar.persistence.Disk;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,8 +32,6 @@ public final class ConfiguredUsers {
 
     private static final String NOT_SAVED =
             "ERR There was an error trying to save the ACLs. Please check the server logs for more information";
-
-    private static final Logger LOG = LazyLogger.of(ConfiguredUsers.class);
 
     private final Engine engine;
     private final Supplier<ServerHost> host;
@@ -62,8 +57,8 @@ public final class ConfiguredUsers {
         List<String> lines = engine.config().users();
         String file = file();
         if (!file.isEmpty() && !lines.isEmpty()) {
-            throw new IllegalArgumentException("aclfile=" + file + ": the configuration names users itself, and there "
-                    + "can be but one place for them");
+            throw new IllegalArgumentException("aclfile=" + file + " cannot be combined with user directives; "
+                    + "define users in only one of them");
         }
         for (String line : lines) {
             define(users, line);
@@ -100,7 +95,8 @@ public final class ConfiguredUsers {
     private static void define(Users users, String line) {
         List<String> words = Rules.split(line);
         if (words == null || words.isEmpty() || Rules.hasBlanks(words.get(0))) {
-            throw new IllegalArgumentException("user=" + line + " does not begin with a name, or has an open quote");
+            throw new IllegalArgumentException(
+                    "user=" + line + " must start with a user name and have balanced quotes");
         }
         List<String> rules = new ArrayList<>(words);
         rules.set(0, "reset");
@@ -206,7 +202,7 @@ public final class ConfiguredUsers {
         try {
             host.get().writeFile(file(), Bytes.latin1(text.toString()));
         } catch (UncheckedIOException e) {
-            LOG.log(Level.WARNING, "saving the users failed: " + e.getMessage());
+            engine.log().warning("Cannot save the ACL file: " + e.getMessage());
             throw new CommandError(NOT_SAVED);
         }
     }

@@ -70,7 +70,7 @@ final class MemoryCommands {
 
     static CallOutcome mallocStats(Call call) {
         return call.reply()
-                .verbatim("Memory is allocated by the Java virtual machine, which gives no such statistics.\n");
+                .verbatim("Allocator statistics are not available: memory is managed by the Java virtual machine.\n");
     }
 
     static CallOutcome stats(EngineCall call, MemoryInfo memory) {

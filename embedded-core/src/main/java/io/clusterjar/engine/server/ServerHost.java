@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public interface ServerHost {
     /** {@code DEBUG SEGFAULT}: the process dies at once, nothing is saved. */
     default void crash() {
-        throw new CommandError("ERR this node cannot crash");
+        throw new CommandError("ERR this node does not support simulated crashes");
     }
 
     /**
@@ -17,7 +17,7 @@ public interface ServerHost {
      * they have passed; the reply leaves when they have.
      */
     default void sleep(long durationMs) {
-        throw new CommandError("ERR this node cannot sleep");
+        throw new CommandError("ERR this node does not support DEBUG SLEEP");
     }
 
     /** The number of its process; 1 where it shares one with others. */
@@ -38,12 +38,12 @@ public interface ServerHost {
      * @param merge whether the file's keys and functions may take the place of others
      */
     default void reload(boolean save, boolean flush, boolean merge) {
-        throw new CommandError("ERR this node keeps no file");
+        throw new CommandError("ERR this node has no storage");
     }
 
     /** {@code DEBUG LOADAOF}: loads the append-only file in place of the data, which are gone if there is none. */
     default void loadLog() {
-        throw new CommandError("ERR this node keeps no file");
+        throw new CommandError("ERR this node has no storage");
     }
 
     /**
@@ -82,7 +82,7 @@ public interface ServerHost {
      * @throws UncheckedIOException when that cannot be; the message ends with the system's reason
      */
     default void writeFile(String name, byte[] content) {
-        throw Disk.failure("this node keeps no file");
+        throw Disk.failure("this node has no storage");
     }
 
     /** Removes a file that this deployment has written, and that nobody else can know of; without effect on others. */

@@ -159,7 +159,8 @@ class LongScriptsLikeRedisTest {
     @Test
     void shouldEndWhereItCannotPause() throws IOException {
         try (EmbeddedRedis ours = EmbeddedRedis.builder().startStepped(1)) {
-            assertThatThrownBy(() -> ours.node(0).execute("EVAL", ENDLESS, "0")).hasMessageContaining("no time passes");
+            assertThatThrownBy(() -> ours.node(0).execute("EVAL", ENDLESS, "0"))
+                    .hasMessageContaining("execution limit of virtual time");
             assertThat(ours.node(0).execute("EVAL", "return 1", "0")).isEqualTo(1L);
             assertThatThrownBy(() -> ours.node(0).execute("FUNCTION", "LOAD", "#!lua name=lib\n" + ENDLESS))
                     .hasMessageContaining("FUNCTION LOAD timeout");

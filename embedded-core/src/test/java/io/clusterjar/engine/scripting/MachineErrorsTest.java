@@ -75,8 +75,7 @@ class MachineErrorsTest {
         log.setUseParentHandlers(false);
         try {
             assertThat(call("EVALSHA", NAME, "0"))
-                    .startsWith(
-                            "-ERR Script stopped by an error of the server itself, which its log tells of. script: ");
+                    .startsWith("-ERR Script stopped by an internal error. Check server logs. script: ");
         } finally {
             log.setUseParentHandlers(true);
             log.removeHandler(heard);
