@@ -107,7 +107,7 @@ class AwaitTest {
                     throw new InterruptedException();
                 }))
                 .isInstanceOf(ClusterjarException.class)
-                .hasMessage("interrupted while waiting for the nodes");
+                .hasMessage("Interrupted while waiting for the nodes");
         assertThat(Thread.interrupted()).isTrue();
     }
 

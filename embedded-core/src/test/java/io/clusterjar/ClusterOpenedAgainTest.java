@@ -217,9 +217,9 @@ class ClusterOpenedAgainTest {
             assertThatThrownBy(() -> other.startStepped(1))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageStartingWith("directory=" + directory
-                            + " holds a cluster of 3 masters with 1 replica each, but a cluster of ")
+                            + " contains a cluster of 3 masters with 1 replica each, but the builder requests a cluster of ")
                     .hasMessageContaining(other.spec().masters() + " master")
-                    .hasMessageEndingWith(" is asked for: ask for the same, or take another directory");
+                    .hasMessageEndingWith(". Configure the same topology or use another directory");
         }
         assertThatThrownBy(() -> EmbeddedRedis.builder().directory(directory).start())
                 .hasMessageContaining(

@@ -36,7 +36,7 @@ class DescriptorLimitTest {
             for (int i = 0; i < CLIENTS; i++) {
                 clients.add(new Socket("127.0.0.1", port));
             }
-            awaitLine(out, "cannot accept at");
+            awaitLine(out, "cannot accept connections on");
 
             assertThat(ping(clients.get(0))).isEqualTo("+PONG");
             for (Socket client : clients.subList(0, CLIENTS / 2)) {

@@ -222,7 +222,7 @@ class ExternalServersTest {
                 .hasMessageContaining(running.node(0).address());
         assertThatThrownBy(EmbeddedRedis.builder().external(running.node(0).address())::start)
                 .isInstanceOf(EngineLimitException.class)
-                .hasMessageContaining("which is a cluster's");
+                .hasMessageContaining("is a cluster node");
         assertThatThrownBy(external().password("secret")::start)
                 .isInstanceOf(EngineLimitException.class)
                 .hasMessageContaining("password");

@@ -246,7 +246,7 @@ class FaultFamilyTest {
                         wait.run();
                         return true;
                     }))
-                    .withMessageMatching(".*(nothing can wait here|cannot be closed from inside).*");
+                    .withMessageMatching(".*(cannot wait inside|Cannot close the deployment from).*");
         }
         assertThat(cluster.node(0).execute("PING")).isEqualTo("PONG");
     }

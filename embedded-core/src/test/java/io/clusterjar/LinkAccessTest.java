@@ -80,7 +80,7 @@ class LinkAccessTest {
 
                 redis.reset();
 
-                assertThatThrownBy(() -> client.execute("EXEC")).hasMessageContaining("lost the connection");
+                assertThatThrownBy(() -> client.execute("EXEC")).hasMessageContaining("closed the connection during the transaction");
             }
         }
     }

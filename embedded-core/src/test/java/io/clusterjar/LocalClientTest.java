@@ -96,7 +96,7 @@ class LocalClientTest {
             client.close();
             assertThatThrownBy(() -> client.get("k"))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessage("this client is closed");
+                    .hasMessage("The client is closed");
             assertThat(redis.initialMaster().execute("CLIENT", "LIST")).isEqualTo("");
         }
     }
@@ -125,7 +125,7 @@ class LocalClientTest {
                 assertThat(paused.isActive()).isTrue();
                 assertThatThrownBy(() -> client.get("a"))
                         .isInstanceOf(IllegalStateException.class)
-                        .hasMessageContaining("node-1 does not run");
+                        .hasMessageContaining("node-1 is not running");
             }
             assertThat(client.get("a")).isEqualTo("b");
         }
@@ -258,7 +258,7 @@ class LocalClientTest {
 
             assertThatThrownBy(() -> client.execute("SET", "b", "2"))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("node-1 has lost the connection of this transaction");
+                    .hasMessageContaining("node-1 closed the connection during the transaction");
             assertThat(client.execute("DBSIZE")).isEqualTo(0L);
         }
     }

@@ -87,7 +87,7 @@ class NodesComeAndGoTest {
             assertThat(orphan.master()).isPresent();
             assertThat(String.valueOf(cluster.node(0).execute("CLUSTER", "NODES")))
                     .doesNotContain(leaver.id());
-            assertThatThrownBy(leaver::restart).hasMessageContaining("has left");
+            assertThatThrownBy(leaver::restart).hasMessageContaining("was removed from");
             check(cluster);
 
             cluster.reset();

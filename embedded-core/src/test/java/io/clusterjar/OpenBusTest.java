@@ -59,7 +59,7 @@ class OpenBusTest {
 
             assertThatIllegalStateException()
                     .isThrownBy(() -> here.clock().advance(Duration.ofSeconds(20)))
-                    .withMessageContaining("a clock of its own");
+                    .withMessageContaining("that node runs in real time");
             assertThatIllegalStateException()
                     .isThrownBy(() -> there.masterOf("k2"))
                     .withMessageContaining("outside");

@@ -132,7 +132,7 @@ class RealServersTest {
                         .engine(NodeEngine.PROCESS)
                         .start())
                 .isInstanceOf(StartFailedException.class)
-                .hasMessageContaining("redis-server does not start")
+                .hasMessageContaining("redis-server failed to start")
                 .hasMessageContaining("+nothing");
     }
 
@@ -230,7 +230,7 @@ class RealServersTest {
                     })) {
                 assertThatThrownBy(() -> node.execute(words))
                         .isInstanceOf(RedisErrorException.class)
-                        .hasMessageContaining("needs a connection that lasts");
+                        .hasMessageContaining("requires a persistent connection");
             }
             node.execute("SELECT", "3");
             node.execute("SET", "k", "v");

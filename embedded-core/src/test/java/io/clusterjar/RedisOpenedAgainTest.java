@@ -185,12 +185,12 @@ class RedisOpenedAgainTest {
         }
         assertThatThrownBy(() -> builder(0).startStepped(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("directory=" + directory + " holds a standalone master with 1 replica, but "
-                        + "a standalone master with 0 replicas, which leaves out node-2, the master, is asked for: "
-                        + "ask for the same, or take another directory");
+                .hasMessage("directory=" + directory + " contains a standalone master with 1 replica, but the builder requests "
+                        + "a standalone master with 0 replicas, which excludes the current master node-2. "
+                        + "Configure the same topology or use another directory");
         assertThatThrownBy(() -> EmbeddedCluster.builder().directory(directory).start())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("holds a standalone master with 1 replica, but a cluster of 3 masters");
+                .hasMessageContaining("contains a standalone master with 1 replica, but the builder requests a cluster of 3 masters");
     }
 
     private Path file(String name) {

@@ -128,7 +128,7 @@ class SteppedClusterTest {
 
             assertThat(refused.get())
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("is none of the simulation's");
+                    .hasMessageContaining("is not part of the simulation");
         }
     }
 

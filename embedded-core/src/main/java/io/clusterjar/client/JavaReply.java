@@ -43,7 +43,7 @@ public final class JavaReply {
         reader.feed(reply, 0, reply.length);
         RespValue value = reader.next();
         if (value == null) {
-            throw new IllegalStateException("the reply is not whole: " + Bytes.text(reply));
+            throw new IllegalStateException("Incomplete reply: " + Bytes.text(reply));
         }
         return of(value, errors);
     }
@@ -85,7 +85,7 @@ public final class JavaReply {
         } else if (value instanceof RespValue.ErrorReply error) {
             return errors.apply(error.text());
         }
-        throw new IllegalStateException("value=" + value + " is of no known kind");
+        throw new IllegalStateException("value=" + value + " has an unknown RESP type");
     }
 
     private Object string(byte[] bytes) {

@@ -112,7 +112,7 @@ public final class RespLink implements StreamHandler {
     /** Sends it, now or as soon as the connection is made. */
     public void submit(Request request) {
         if (ended) {
-            throw new IllegalStateException("the connection to " + stream.remote() + " has ended");
+            throw new IllegalStateException("The connection to " + stream.remote() + " is closed");
         }
         if (open) {
             send(request);
@@ -203,7 +203,7 @@ public final class RespLink implements StreamHandler {
             for (RespValue reply = next(); reply != null; reply = next()) {
                 InFlight first = inFlight.peek();
                 if (first == null) {
-                    throw new ProtocolError("a reply that nobody asked for: " + reply);
+                    throw new ProtocolError("reply without a pending request: " + reply);
                 }
                 if (--first.missing == 0) {
                     inFlight.remove();

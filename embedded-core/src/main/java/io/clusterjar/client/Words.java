@@ -12,7 +12,7 @@ public final class Words {
     public static void check(String parameter, @Nullable Object[] words) {
         checkEach(parameter, words);
         if (words.length == 0) {
-            throw new IllegalArgumentException(parameter + "=[] names no command");
+            throw new IllegalArgumentException(parameter + "=[] must contain a command name");
         }
     }
 

@@ -49,8 +49,8 @@ public final class WrittenReply {
             list.forEach(element -> write(out, element));
         } else {
             throw new IllegalArgumentException(
-                    "reply=" + value + " is a " + value.getClass().getName()
-                            + "; a reply is made of strings, byte[], numbers, booleans, null, lists, sets and maps");
+                    "reply=" + value + " has the unsupported type " + value.getClass().getName()
+                            + ". Use strings, byte[], numbers, booleans, null, lists, sets or maps");
         }
     }
 }

@@ -157,7 +157,8 @@ final class EventTrace implements ResidentTrace {
     }
 
     @Override
-    public void onNotSaved() {
+    public void onNotSaved(String logLine) {
+        log(Severity.WARNING, logLine);
         tell("config-not-saved");
     }
 

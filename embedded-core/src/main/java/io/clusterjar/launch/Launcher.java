@@ -212,7 +212,7 @@ public final class Launcher implements AutoCloseable {
         boolean[] started = new boolean[1];
         world.atSafepoint(() -> {
             if (!roster.has(member) && !proxies.present().contains(member)) {
-                throw new IllegalStateException(member.name() + " has left " + name());
+                throw new IllegalStateException(member.name() + " was removed from " + name());
             }
             lives.stop(member);
             if (withoutData) {

@@ -1,5 +1,6 @@
 package io.clusterjar.launch;
 
+import io.clusterjar.time.Durations;
 import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.config.ServerConfig;
@@ -158,7 +159,7 @@ public final class Lives {
         Warnings.log(
                 LazyLogger.of(Lives.class),
                 failure instanceof FaultyDisk.DiskFailure ? Level.DEBUG : Level.ERROR,
-                member.name() + " failed and is stopped",
+                member.name() + ": stopped after an internal failure",
                 failure);
     }
 
@@ -203,7 +204,7 @@ public final class Lives {
     public void losePower(Member member) {
         if (!member.disk().isInMemory()) {
             throw new IllegalStateException(
-                    member.name() + " keeps its files in a directory: its power cannot be lost");
+                    "Cannot simulate a power loss on " + member.name() + " because it stores its files in a directory. Use in-memory storage");
         }
         world.atSafepoint(() -> {
             if (!member.isDown()) {
@@ -250,7 +251,7 @@ public final class Lives {
     public void pause(Member member) {
         world.atSafepoint(() -> {
             if (member.state() != Member.State.RUNNING) {
-                throw new IllegalStateException(member.name() + " (" + member.address() + ") does not run");
+                throw new IllegalStateException(member.name() + " (" + member.address() + ") is not running");
             }
             member.resident().standsStill(true);
             member.host().pause();
@@ -351,7 +352,7 @@ public final class Lives {
         }
         world.atSafepoint(member::resident); // says why, if the node is down
         throw new IllegalStateException(
-                member.name() + (over ? " was killed before it replied" : " did not reply within " + PATIENCE));
+                member.name() + (over ? " was killed before it replied" : " did not reply within " + Durations.format(PATIENCE)));
     }
 
     /**

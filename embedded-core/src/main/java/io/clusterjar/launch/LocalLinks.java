@@ -1,5 +1,6 @@
 package io.clusterjar.launch;
 
+import io.clusterjar.time.Durations;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.client.LocalStream;
 import io.clusterjar.protocol.RespValue;
@@ -67,7 +68,7 @@ public final class LocalLinks implements AutoCloseable {
      */
     public RespValue ask(Member member, Duration timeout, byte[]... words) {
         if (member.state() != Member.State.RUNNING) {
-            throw new IllegalStateException(member.name() + " does not run");
+            throw new IllegalStateException(member.name() + " is not running");
         }
         RespValue reply = launcher.lives().ask(member, () -> askNow(member, words));
         while (reply == null && isEntering(member)) {
@@ -106,15 +107,14 @@ public final class LocalLinks implements AutoCloseable {
 
     private @Nullable RespValue askNow(Member member, byte[][] words) {
         if (closed) {
-            throw new IllegalStateException("this client is closed");
+            throw new IllegalStateException("The client is closed");
         }
         LocalStream link = links.get(member);
         if (link == null || !link.isOpen()) {
             if (introduction.isInTransaction()) {
                 introduction.forgetTransaction();
                 throw new IllegalStateException(
-                        member.name() + " has lost the connection of this transaction, and with it the"
-                                + " transaction: nothing of it was done");
+                        member.name() + " closed the connection during the transaction. No queued command was executed");
             }
             link = member.connectLocally(administrative);
             links.put(member, link);
@@ -204,7 +204,7 @@ public final class LocalLinks implements AutoCloseable {
         if (reply[0] == null) {
             launcher.atSafepoint(member::resident); // says why, if the node is down
             throw new IllegalStateException(
-                    member.name() + (came ? " closed the connection" : " did not reply within " + timeout));
+                    member.name() + (came ? " closed the connection" : " did not reply within " + Durations.format(timeout)));
         }
         return reply[0];
     }

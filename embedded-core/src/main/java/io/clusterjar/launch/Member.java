@@ -217,13 +217,13 @@ public final class Member {
     /**
      * The Redis node that lives here.
      *
-     * @throws IllegalStateException when it is a process of its own, into which nobody can look
+     * @throws IllegalStateException when it is an external process. This needs engine EMBEDDED
      */
     public RedisNode node() {
         if (living(node) instanceof RedisNode ours) {
             return ours;
         }
-        throw new IllegalStateException(name() + " is a process of its own, into which nobody can look");
+        throw new IllegalStateException(name() + " is an external process. This needs engine EMBEDDED");
     }
 
     /** The sentinel that lives here. */
@@ -232,7 +232,7 @@ public final class Member {
     }
 
     private SentinelServer noSentinel() {
-        throw new IllegalStateException(name() + " is no sentinel");
+        throw new IllegalStateException(name() + " is not a sentinel");
     }
 
     /** Runs a command for a guest; the reply as RESP2 bytes. */
@@ -291,8 +291,8 @@ public final class Member {
         if (who == null) {
             Throwable cause = failure;
             throw cause != null
-                    ? new IllegalStateException(name() + " is down, for it failed: " + cause, cause)
-                    : new IllegalStateException(name() + (isDown() ? " is down" : " is no Redis node"));
+                    ? new IllegalStateException(name() + " is down after a failure: " + cause, cause)
+                    : new IllegalStateException(name() + (isDown() ? " is down" : " is not a data node"));
         }
         return who;
     }

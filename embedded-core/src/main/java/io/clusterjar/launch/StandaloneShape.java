@@ -54,7 +54,7 @@ public record StandaloneShape(int masters, int replicas) implements Formation {
         }
         int leader = leader(withLeaders(before.parts()));
         if (masters == 1 && leader > replicas) {
-            throw before.refusal(title() + ", which leaves out " + Place.nameOf(leader) + ", the master,");
+            throw before.refusal(title() + ", which excludes the current master " + Place.nameOf(leader));
         }
     }
 

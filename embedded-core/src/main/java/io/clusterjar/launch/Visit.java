@@ -44,7 +44,7 @@ final class Visit {
     /** The reply, once it is over. */
     byte[] reply() {
         if (reply == null) {
-            throw new IllegalStateException("it is not over");
+            throw new IllegalStateException("The command has not completed");
         }
         return reply;
     }

@@ -18,7 +18,7 @@ public record Address(String host, int port) {
     /** Checks the range of the port. */
     public Address {
         if (port < 0 || port > MAX_PORT) {
-            throw new IllegalArgumentException("port=" + port + " is not within 0 to " + MAX_PORT);
+            throw new IllegalArgumentException("port=" + port + " must be between 0 and " + MAX_PORT);
         }
     }
 

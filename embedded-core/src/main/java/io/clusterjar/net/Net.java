@@ -27,7 +27,7 @@ public interface Net {
      * @throws java.io.UncheckedIOException if the socket cannot be opened
      */
     default Listener listenOnUnixSocket(String path, int permissions, StreamAcceptor acceptor) {
-        throw new UnsupportedOperationException("this network has no Unix sockets: " + path);
+        throw new UnsupportedOperationException("Unix sockets are not supported on this network: " + path);
     }
 
     /**
@@ -45,7 +45,7 @@ public interface Net {
      * own would, and faults concern them alike.
      */
     default void speakFrom(String host) {
-        throw new UnsupportedOperationException("nothing but this node speaks from " + host);
+        throw new UnsupportedOperationException("This network cannot assign the source address " + host);
     }
 
     /** An open door. */

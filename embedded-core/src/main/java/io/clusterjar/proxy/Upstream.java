@@ -182,7 +182,7 @@ public final class Upstream implements StreamHandler {
                 }
                 Pending first = owed.peek();
                 if (first == null) {
-                    throw new ProtocolError("a reply that nobody asked for");
+                    throw new ProtocolError("reply without a pending request");
                 }
                 owed.remove();
                 owedBytes -= first.requestBytes;

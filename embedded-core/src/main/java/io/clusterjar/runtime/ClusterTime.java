@@ -1,5 +1,6 @@
 package io.clusterjar.runtime;
 
+import io.clusterjar.time.Durations;
 import io.clusterjar.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ public final class ClusterTime {
      */
     public void speed(double factor) {
         if (!(factor > 0 && factor <= 1_000_000)) {
-            throw new IllegalArgumentException("factor=" + factor + " is not within 0 (exclusive) to 1000000");
+            throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most 1000000");
         }
         world.requireRealTime("speed");
         if (factor != 1) {
@@ -178,7 +179,7 @@ public final class ClusterTime {
      */
     public void advance(Duration duration) {
         if (duration.isNegative()) {
-            throw new IllegalArgumentException("duration=" + duration + " is negative");
+            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must not be negative");
         }
         prepareAdvance();
         world.advance(duration.toNanos(), () -> false);
@@ -191,7 +192,7 @@ public final class ClusterTime {
      */
     public boolean advanceUntil(BooleanSupplier condition, Duration max) {
         if (max.isNegative()) {
-            throw new IllegalArgumentException("max=" + max + " is negative");
+            throw new IllegalArgumentException("max=" + Durations.format(max) + " must not be negative");
         }
         prepareAdvance();
         return world.advance(max.toNanos(), condition);
@@ -223,9 +224,7 @@ public final class ClusterTime {
         List<Address> peers = new ArrayList<>();
         world.atSafepoint(() -> peers.addAll(world.peersOutside()));
         if (!peers.isEmpty()) {
-            throw new IllegalStateException("the clock cannot be " + what + ": a node outside, connected from "
-                    + peers.get(0) + ", belongs to the cluster and has a clock of its own; a shorter node time-out "
-                    + "makes fail-overs quick");
+            throw new IllegalStateException("The clock cannot be " + what + " while an external node (connected from " + peers.get(0) + ") is in the cluster, because that node runs in real time." + " Reduce nodeTimeout for faster failovers");
         }
     }
 

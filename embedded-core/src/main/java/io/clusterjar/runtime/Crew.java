@@ -20,7 +20,7 @@ public final class Crew {
      */
     public static void work(String name, int threads, Supplier<@Nullable Runnable> next) {
         if (threads < 1 || threads > MAX_THREADS) {
-            throw new IllegalArgumentException("threads=" + threads + " is not within 1 to " + MAX_THREADS);
+            throw new IllegalArgumentException("threads=" + threads + " must be between 1 and " + MAX_THREADS);
         }
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         Object turn = new Object();

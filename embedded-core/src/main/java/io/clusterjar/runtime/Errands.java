@@ -63,7 +63,7 @@ final class Errands {
             try {
                 errand.run();
             } catch (Throwable e) {
-                Warnings.log(LOG, Level.ERROR, "something beside the nodes has failed", e);
+                Warnings.log(LOG, Level.ERROR, "", threadName, ": background task failed", e);
             }
             done();
         }

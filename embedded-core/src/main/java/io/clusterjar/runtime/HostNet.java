@@ -123,7 +123,7 @@ final class HostNet implements Net {
     private TlsLayer tls() {
         TlsLayer layer = tls;
         if (layer == null) {
-            throw new IllegalStateException("endpoint=" + host.endpoint() + " has not said how to secure streams");
+            throw new IllegalStateException("endpoint=" + host.endpoint() + " has no TLS configuration");
         }
         return layer;
     }
@@ -253,7 +253,7 @@ final class HostNet implements Net {
 
     private void requireAlive() {
         if (!host.isAlive()) {
-            throw new IllegalStateException("endpoint=" + host.endpoint() + " is dead");
+            throw new IllegalStateException("endpoint=" + host.endpoint() + " is not running");
         }
     }
 

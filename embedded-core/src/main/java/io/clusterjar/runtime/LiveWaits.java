@@ -46,7 +46,7 @@ final class LiveWaits {
     private boolean pollUntil(BooleanSupplier condition, long endNs, Duration fastForward) {
         BooleanSupplier checked = () -> {
             if (world.isClosed()) {
-                throw new WorldClosedException("the world was closed meanwhile");
+                throw new WorldClosedException("The deployment was closed during the call");
             }
             return condition.getAsBoolean();
         };

@@ -42,7 +42,7 @@ public final class LiveWorld extends World {
     private final LiveWaits waits = new LiveWaits(this, observers);
     private final Errands errands;
     private final Safepoint safepoint = new Safepoint(loops);
-    private final Heap heap;
+    private final String name; private final Heap heap;
     private final CountDownLatch gone = new CountDownLatch(1);
 
     /**
@@ -60,9 +60,9 @@ public final class LiveWorld extends World {
     LiveWorld(String name, long seed, int loopCount, Function<Memory, Poller> sockets) {
         super(seed, WallAnchor.now(), 1, new SecretChance());
         if (loopCount < 1 || loopCount > MAX_LOOPS) {
-            throw new IllegalArgumentException("loopCount=" + loopCount + " is not within 1 to " + MAX_LOOPS);
+            throw new IllegalArgumentException("loopCount=" + loopCount + " must be between 1 and " + MAX_LOOPS);
         }
-        errands = new Errands("clusterjar-" + name + "-disk");
+        this.name = name; errands = new Errands("clusterjar-" + name + "-disk");
         heap = new Heap(errands::add);
         try {
             for (int i = 0; i < loopCount; i++) {
@@ -80,6 +80,8 @@ public final class LiveWorld extends World {
             throw e;
         }
     }
+
+    @Override String name() { return name; }
 
     private EventLoop newLoop(int index, Poller poller) {
         try {
@@ -139,7 +141,7 @@ public final class LiveWorld extends World {
         private static final long serialVersionUID = 1;
 
         Rehearsal() {
-            super("nothing has failed", null, false, false);
+            super("no failure", null, false, false);
         }
     }
 
@@ -173,7 +175,7 @@ public final class LiveWorld extends World {
      */
     private void taskFailed(EventLoop loop, Throwable failure) {
         loop.failAll(failure);
-        Warnings.log(LOG, Level.ERROR, "loop ", loop.index, " failed, and its nodes with it", failure);
+        Warnings.log(LOG, Level.ERROR, "", name, ": an event loop failed, and its nodes were stopped", failure);
     }
 
     @Override
@@ -199,7 +201,7 @@ public final class LiveWorld extends World {
             action.run();
             return;
         }
-        assert holdsNoLock() : "a lock is held by who waits for a safepoint, where another may want it";
+        assert holdsNoLock() : "waiting for a safepoint while holding a lock can deadlock";
         if (threads.contains(Thread.currentThread())) {
             safepoint.runInsideCallback(action::run);
         } else {
@@ -224,8 +226,7 @@ public final class LiveWorld extends World {
     private void requireOutside(String verb) {
         if (!mayWait()) {
             throw new IllegalStateException(verb
-                    + ": nothing can wait here, in a condition or callback, where the nodes stand still "
-                    + "until it returns");
+                    + ": cannot wait inside a condition or callback, because the nodes are suspended until it" + " returns. Wait on the test thread instead");
         }
     }
 
@@ -234,7 +235,7 @@ public final class LiveWorld extends World {
         if (safepoint.isInside()) {
             return question.get();
         }
-        assert holdsNoLock() : "a lock is held by who waits for a safepoint, where another may want it";
+        assert holdsNoLock() : "waiting for a safepoint while holding a lock can deadlock";
         if (enterAsGuest()) {
             try {
                 return question.get();
@@ -263,7 +264,7 @@ public final class LiveWorld extends World {
         }
         if (isClosed()) {
             leaveAsGuest();
-            throw new WorldClosedException("the world is closed");
+            throw new WorldClosedException("The deployment is closed");
         }
         return true;
     }
@@ -357,7 +358,7 @@ public final class LiveWorld extends World {
             safepoint.run(passage);
         }
         if (passage.wasInterrupted()) {
-            throw new IllegalStateException("interrupted while time was advanced");
+            throw new IllegalStateException("Interrupted while advancing the clock");
         }
         return passage.held();
     }
@@ -370,7 +371,7 @@ public final class LiveWorld extends World {
     @Override
     public void close() {
         if (threads.contains(Thread.currentThread()) || safepoint.isInside()) {
-            throw new IllegalStateException("a world cannot be closed from inside");
+            throw new IllegalStateException("Cannot close the deployment from a condition or callback");
         }
         boolean[] mine = new boolean[1];
         try {

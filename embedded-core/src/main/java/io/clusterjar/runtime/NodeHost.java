@@ -177,7 +177,7 @@ public final class NodeHost implements SocketOwner {
 
     @Override
     public Poller poller() {
-        return Objects.requireNonNull(loop.poller, "a stepped world has no sockets");
+        return Objects.requireNonNull(loop.poller, "Real sockets are unavailable in virtual time");
     }
 
     @Override
@@ -427,7 +427,7 @@ public final class NodeHost implements SocketOwner {
             }
         }
         if (onFailure == null) {
-            Warnings.log(LOG, Level.ERROR, "node ", endpoint, " failed and is stopped", cause);
+            Warnings.log(LOG, Level.ERROR, "", endpoint, ": stopped after an internal failure", cause);
         } else {
             onFailure.accept(cause);
         }
@@ -498,7 +498,7 @@ public final class NodeHost implements SocketOwner {
 
     Timers.Timer after(long delayMs, Runnable task) {
         if (delayMs < 0) {
-            throw new IllegalArgumentException("delayMs=" + delayMs + " is negative");
+            throw new IllegalArgumentException("delayMs=" + delayMs + " must not be negative");
         }
         if (state == State.DEAD) {
             return () -> {};

@@ -31,7 +31,7 @@ final class Outside implements Party {
 
     @Override
     public void flushLater(Flushable sender) {
-        throw new IllegalStateException("nothing outside writes");
+        throw new IllegalStateException("An external endpoint cannot write to a virtual stream");
     }
 
     @Override

@@ -31,7 +31,7 @@ final class PostedCall<T extends @Nullable Object> implements Runnable {
 
     /** Nobody will answer it any more. */
     void abandon() {
-        done(null, new WorldClosedException("the world is closed"));
+        done(null, new WorldClosedException("The deployment is closed"));
     }
 
     private synchronized void done(@Nullable T found, @Nullable Throwable thrown) {

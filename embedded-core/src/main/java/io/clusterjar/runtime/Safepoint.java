@@ -103,7 +103,7 @@ final class Safepoint {
                 loops.get(i).readTime();
             }
             if (closed) {
-                throw new WorldClosedException("the world was closed meanwhile");
+                throw new WorldClosedException("The deployment was closed during the call");
             }
             request.action.run();
         } catch (Throwable e) { // some languages throw checked exceptions without a word: nothing may get past here
@@ -172,7 +172,7 @@ final class Safepoint {
             Thread.currentThread().interrupt();
         }
         if (!request.done) {
-            throw new WorldClosedException("the world was closed meanwhile");
+            throw new WorldClosedException("The deployment was closed during the call");
         }
         Calls.rethrow(request.failure);
     }
@@ -224,7 +224,7 @@ final class Safepoint {
 
     private void requireOpen() {
         if (closed) {
-            throw new WorldClosedException("the world is closed");
+            throw new WorldClosedException("The deployment is closed");
         }
     }
 

@@ -91,7 +91,7 @@ public final class SkewedClock implements Clock {
      */
     public void rate(double factor) {
         if (!(factor > 0 && factor <= MAX_RATE)) {
-            throw new IllegalArgumentException("factor=" + factor + " is not within 0 (exclusive) to 1000");
+            throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most 1000");
         }
         host.world().atSafepoint(() -> {
             long baseNs = loop.nowNs();

@@ -31,7 +31,7 @@ public final class SteppedWorld extends World {
     public static final long CLAIM_LIMIT_BYTES = 64L * 1024 * 1024;
 
     /** Who {@link Strands#onFailure} says that failed when it was neither a strand nor a client. */
-    public static final String BENEATH = "a task of the network or a timer of the test";
+    public static final String BENEATH = "a network task or test timer";
 
     private final List<EventLoop> loops = List.of(new EventLoop(0, time(), null, this::taskFailed));
     private Thread owner = Thread.currentThread();
@@ -55,7 +55,7 @@ public final class SteppedWorld extends World {
         if (world instanceof SteppedWorld stepped) {
             return stepped;
         }
-        throw new IllegalArgumentException("the cluster lives in real time; a simulation has one from startStepped");
+        throw new IllegalArgumentException("The deployment runs in real time. Start it with startStepped(seed) to simulate it");
     }
 
     /** Blocking code that waits in this world's time. */
@@ -206,7 +206,7 @@ public final class SteppedWorld extends World {
 
     @Override
     void requireRealTime(String verb) {
-        throw new UnsupportedOperationException(verb + ": a stepped world has no real time to follow");
+        throw new UnsupportedOperationException(verb + ": not supported in virtual time. Advance the clock instead");
     }
 
     @Override
@@ -217,9 +217,7 @@ public final class SteppedWorld extends World {
         }
         if (!strands.mayWait()) {
             throw new IllegalStateException(
-                    "nothing can wait here: this is a task, a callback, a condition or an invariant, between two "
-                            + "turns of the nodes, and time stands still until it returns; wait on a thread of the "
-                            + "simulation: run.thread(name, body)");
+                    "Cannot wait inside a task, callback, condition or invariant, because virtual time does not" + " advance until it returns. Wait on a simulated thread: run.thread(name, body)");
         }
         strands.lookAgain();
         Passage passage = new Passage(
@@ -238,7 +236,7 @@ public final class SteppedWorld extends World {
     public void close() {
         if (!closed) {
             if (strands.current() != null) {
-                throw new IllegalStateException("a simulated world cannot be closed by a strand inside it");
+                throw new IllegalStateException("Cannot close the deployment from a simulated thread");
             }
             Steps steps = new Steps();
             steps.take(strands::endAll);
@@ -251,12 +249,10 @@ public final class SteppedWorld extends World {
 
     void requireOpen() {
         if (closed) {
-            throw new WorldClosedException("the world is closed");
+            throw new WorldClosedException("The deployment is closed");
         }
         if (Thread.currentThread() != owner && strands.current() == null) {
-            throw new IllegalStateException("thread " + Thread.currentThread().getName()
-                    + " is none of the simulation's, of which one runs at a time: " + owner.getName()
-                    + ", which owns it, and those that run.thread(name, body) starts");
+            throw new IllegalStateException("Thread " + Thread.currentThread().getName() + " is not part of the simulation. Call it from its owner thread " + owner.getName() + " or from a thread started with run.thread(name, body)");
         }
     }
 

@@ -66,7 +66,7 @@ final class TurnObservers {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the nodes", e);
+            throw new IllegalStateException("Interrupted while waiting for the nodes", e);
         }
     }
 }

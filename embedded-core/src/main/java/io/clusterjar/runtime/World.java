@@ -104,14 +104,16 @@ public abstract class World implements AutoCloseable {
         return speakers.get(host);
     }
 
+    /** Returns the name of the deployment for log lines. */
+    String name() { return "simulation"; }
+
     /** A node outside has connected by the cluster bus. On a loop. */
     final void peerCame(Address from) {
         if (!time.isReal() && !warnedOfPeers) {
             warnedOfPeers = true;
             LOG.log(
                     Level.WARNING,
-                    "a node outside, connected from " + from + ", joins while the cluster's clock does not run as real "
-                            + "time does: they will take each other for failed");
+                    name() + ": an external node connected from " + from + " while the cluster clock differs from" + " real time. The nodes may mark each other as FAIL");
         }
     }
 
@@ -133,7 +135,7 @@ public abstract class World implements AutoCloseable {
         NodeHost[] made = new NodeHost[1];
         atSafepoint(() -> {
             if (hosts.containsKey(endpoint)) {
-                throw new IllegalArgumentException("endpoint=" + endpoint + " is hosted already");
+                throw new IllegalArgumentException("endpoint=" + endpoint + " is already in use");
             }
             network.powerOn(endpoint);
             EventLoop least = loops().get(0);

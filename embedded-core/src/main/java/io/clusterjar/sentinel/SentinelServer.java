@@ -1,7 +1,6 @@
 package io.clusterjar.sentinel;
 
 import io.clusterjar.base.Bytes;
-import io.clusterjar.base.LazyLogger;
 import io.clusterjar.client.LocalStream;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.config.ConfigFile;
@@ -32,8 +31,6 @@ import io.clusterjar.sentinel.brain.Wire;
 import io.clusterjar.time.RandomSource;
 import io.clusterjar.time.Timers;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +45,7 @@ public final class SentinelServer implements Resident {
     /** The channel on which sentinels meet. */
     static final String HELLO_CHANNEL = "__sentinel__:hello";
 
-    private static final Logger LOG = LazyLogger.of(SentinelServer.class);
+    
     private static final String FILE = "sentinel.conf";
     private static final int ID_LENGTH = 40;
     private static final int MIN_HZ = 10;
@@ -286,8 +283,7 @@ public final class SentinelServer implements Resident {
             file = text;
             return true;
         } catch (UncheckedIOException e) {
-            LOG.log(Level.WARNING, "Sentinel was not able to save the new configuration on disk: " + e.getMessage());
-            trace.onNotSaved();
+            trace.onNotSaved("Sentinel was not able to save the new configuration on disk: " + e.getMessage());
             return false;
         }
     }

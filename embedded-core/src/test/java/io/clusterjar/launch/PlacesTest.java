@@ -94,7 +94,7 @@ class PlacesTest {
             assertThat(ask(launcher, 1, "PING", "x")).isEqualTo("[PING, x]");
             assertThat(echo.address()).hasToString("10.0.0.7:99");
             assertThat(echo.owns(1)).isFalse();
-            assertThatIllegalStateException().isThrownBy(echo::node).withMessage("echo is no Redis node");
+            assertThatIllegalStateException().isThrownBy(echo::node).withMessage("echo is not a data node");
 
             launcher.lives().crash(echo);
             assertThatIllegalStateException().isThrownBy(echo::resident).withMessage("echo is down");

@@ -184,7 +184,7 @@ class FailingTasksTest extends WorldFixture {
 
         advancing.interrupt();
         advancing.join();
-        assertThat(thrown.get()).isInstanceOf(IllegalStateException.class).hasMessageContaining("interrupted");
+        assertThat(thrown.get()).isInstanceOf(IllegalStateException.class).hasMessageContaining("Interrupted");
         long afterMs = world.time().nowMs();
         assertThat(world.await(() -> world.time().nowMs() > afterMs, Duration.ofSeconds(10), Duration.ZERO))
                 .as("time runs on")

@@ -57,7 +57,7 @@ class MistakesInRunsTest {
 
         assertThat(result.violatedAt()).isEqualTo(Duration.ofSeconds(1));
         assertThat(result.report())
-                .contains("seed 1 breaks simulation-works: a task of the network or a timer of the test failed:")
+                .contains("seed 1 breaks simulation-works: a network task or test timer failed:")
                 .contains("as if a segment was lost")
                 .contains(result.replayLine());
     }
@@ -94,10 +94,8 @@ class MistakesInRunsTest {
     @Test
     void shouldSayWhatToDoWhenATaskLetsTimePass() {
         String remedy =
-                "nothing can wait here: this is a task, a callback, a condition or an invariant, between two turns of "
-                        + "the"
-                        + " nodes, and time stands still until it returns; "
-                        + "wait on a thread of the simulation: run.thread(name, body)";
+                "Cannot wait inside a task, callback, condition or invariant, because virtual time does not"
+ + " advance until it returns. Wait on a simulated thread: run.thread(name, body)";
 
         assertThat(violationInTask(run -> run.sleep(Duration.ofSeconds(1)))).contains(remedy);
         assertThat(violationInTask(run -> run.await(() -> false, Duration.ofSeconds(1))))

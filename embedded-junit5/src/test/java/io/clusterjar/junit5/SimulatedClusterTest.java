@@ -84,7 +84,7 @@ class SimulatedClusterTest {
         assertThat(catchOf(() -> jedis.get("k"))).isInstanceOf(JedisException.class);
         assertThat(catchOf(() -> z1.get("k"))).isInstanceOf(JedisException.class);
         run.schedule(Duration.ofMillis(1), () -> assertThat(catchOf(() -> jedis.get("k")))
-                .hasStackTraceContaining("nothing can wait here: this is a task"));
+                .hasStackTraceContaining("Cannot wait inside a task"));
         run.sleep(Duration.ofSeconds(1));
     }
 

@@ -130,7 +130,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
     private void begin() {
         config.unheeded().forEach((name, reason) -> {
             if (!HEEDED.contains(name)) {
-                log.warning(name + " has no effect here: " + reason);
+                log.warning(name + " is ignored: " + reason);
             }
         });
         config.tolerate(false);
@@ -199,7 +199,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         try {
             close();
         } catch (RuntimeException e) {
-            log.warning("Not all could be closed: " + e);
+            log.warning("Failed to release resources at shutdown: " + e);
         }
         return status;
     }
@@ -250,7 +250,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
 
     @Override
     public void crash() {
-        log.warning("Redis " + io.clusterjar.base.RedisVersion.TEXT + " crashed by signal: 11, as it was told");
+        log.warning("Redis " + io.clusterjar.base.RedisVersion.TEXT + " crashed by signal: 11 (DEBUG SEGFAULT)");
         endLater(CRASHED);
     }
 
@@ -264,7 +264,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
     abstract void sayGoodbye();
 
     final void failed(Throwable failure) {
-        log.warning("The node has failed: " + failure);
+        log.warning("Stopped after an internal failure: " + failure);
         end.complete(FAILED);
     }
 

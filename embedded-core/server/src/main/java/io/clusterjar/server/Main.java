@@ -14,7 +14,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The command line of {@code redis-server}. */
+/**
+ * Command-line entry point of the standalone server. It accepts the arguments of {@code redis-server}.
+ *
+ * <pre>{@code
+ * java -jar clusterjar-server.jar redis.conf --port 7000
+ * java -jar clusterjar-server.jar sentinel.conf --sentinel
+ * }</pre>
+ *
+ * @since 0.1.0
+ */
 public final class Main {
     private static final String HELP = """
             Usage: java -jar clusterjar-server.jar [/path/to/redis.conf ...] [options] [-]
@@ -28,12 +37,12 @@ public final class Main {
                    java -jar clusterjar-server.jar --port 7777
                    java -jar clusterjar-server.jar --port 7777 --replicaof 127.0.0.1 8888
                    java -jar clusterjar-server.jar /etc/myredis.conf --loglevel verbose -
-                   java -jar clusterjar-server.jar 7000/redis.conf 7001/redis.conf 7002/redis.conf (a node each)
+                   java -jar clusterjar-server.jar 7000/redis.conf 7001/redis.conf 7002/redis.conf (one node per file)
 
             Sentinel mode:
                    java -jar clusterjar-server.jar /etc/sentinel.conf --sentinel
 
-            Options are the directives of redis.conf.
+            Every redis.conf directive can be passed as an option: --name value.
             """;
 
     private final PrintStream out;
@@ -48,7 +57,14 @@ public final class Main {
         this.err = err;
     }
 
-    /** Runs until the nodes have ended. */
+    /**
+     * Starts one node per configuration file, waits until all have stopped, and halts the JVM. Do not call this
+     * method from an application. The exit status is 0 after a clean shutdown and 1 after a failed start.
+     *
+     * @param args configuration files, followed by {@code redis.conf} directives as {@code --name value}
+     * @throws IOException if an I/O error occurs while reading the configuration or starting a daemon
+     * @throws InterruptedException if the thread is interrupted while it waits for a daemon to start
+     */
     public static void main(String[] args) throws IOException, InterruptedException {
         int status = new Main(System.out, System.err).run(List.of(args));
         // Whatever still runs is not needed any more; a server that was killed leaves nothing in order.
@@ -67,7 +83,7 @@ public final class Main {
                     return 0;
                 }
                 case "--test-memory", "--check-system" -> {
-                    err.println(words.get(0) + " is not to be had here");
+                    err.println(words.get(0) + " is not supported");
                     return 1;
                 }
                 default -> {}
@@ -88,7 +104,7 @@ public final class Main {
             if (status.isPresent()) {
                 return status.get();
             }
-            err.println("daemonize has no effect here: the system does not tell how this process was started");
+            err.println("daemonize is ignored: the operating system does not report the command line of this process");
         }
         return serve(all);
     }
@@ -112,7 +128,7 @@ public final class Main {
             typed = ConfigFiles.readBytes(System.in);
         }
         List<ConfigSource> more = List.of( // later lines override earlier ones
-                ConfigSource.decode("standard input", typed), ConfigSource.of("the options", arguments.options()));
+                ConfigSource.decode("standard input", typed), ConfigSource.of("the command line", arguments.options()));
         List<Told> all = new ArrayList<>();
         if (arguments.files().isEmpty()) {
             all.add(told(here, null, more, sentinel));

@@ -9,8 +9,10 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings what nodes say by the JVM's logging into their own logs: each to that of the node whose thread says it. The
- * JVM makes one of these when somebody logs for the first time, and not before: in a healthy life that is never.
+ * Logging configuration that routes each {@code java.util.logging} record to the log of the node whose thread
+ * created it. The class is public only so that the JVM can instantiate it when logging is first used.
+ *
+ * @since 0.1.0
  */
 public final class NodeLogs {
     private static final InheritableThreadLocal<ServerLog> OF_THREAD = new InheritableThreadLocal<>();
@@ -19,7 +21,7 @@ public final class NodeLogs {
     /** Kept, for the JVM would forget it together with its handler. */
     private final Logger logger;
 
-    /** Called by the JVM. */
+    /** Installs the handler on the {@code io.clusterjar} logger. Called by {@code LogManager}. */
     public NodeLogs() {
         logger = Logger.getLogger(ROOT);
         logger.setUseParentHandlers(false);

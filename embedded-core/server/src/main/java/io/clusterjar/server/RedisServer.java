@@ -148,7 +148,7 @@ final class RedisServer extends LoneServer {
                 ? "Sorry, the cluster configuration file " + config.text(ConfigKey.CLUSTER_CONFIG_FILE)
                         + " is already used by a different Redis Cluster node. Please make sure that different nodes"
                         + " use different cluster configuration files."
-                : "Address already in use: a server with that port or socket runs in " + directory.path() + " already";
+                : "Address already in use: another server with this port or socket is running in " + directory.path();
     }
 
     @Override

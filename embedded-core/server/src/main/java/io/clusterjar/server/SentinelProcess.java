@@ -64,7 +64,12 @@ final class SentinelProcess extends LoneServer {
             @Override
             public void onSentinelWarning(String type, String message) {
                 log.warning(type + " " + message);
-            }
+}
+
+@Override
+public void onNotSaved(String logLine) {
+log.warning(logLine);
+}
         };
         SentinelServer living;
         try {
@@ -101,7 +106,7 @@ final class SentinelProcess extends LoneServer {
     @Override
     String reason(Throwable failure) {
         String message = super.reason(failure);
-        return message.startsWith("locking ") ? "Another sentinel uses " + file : message;
+        return message.startsWith("locking ") ? "Another sentinel is already using " + file : message;
     }
 
     @Override

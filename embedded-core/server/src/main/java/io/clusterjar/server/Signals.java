@@ -30,7 +30,7 @@ final class Signals {
             return true;
         } catch (ReflectiveOperationException e) {
             if (e instanceof InvocationTargetException && !(e.getCause() instanceof IllegalArgumentException)) {
-                throw new IllegalStateException("SIG" + name + " cannot be heard", e);
+                throw new IllegalStateException("Cannot install a handler for SIG" + name, e);
             }
             return false; // there is no such signal, or the JVM was told to leave it alone
         }
@@ -41,7 +41,7 @@ final class Signals {
         return switch (method.getName()) {
             case "equals" -> self == arguments[0];
             case "hashCode" -> System.identityHashCode(self);
-            default -> "a signal's hearer";
+            default -> "signal handler";
         };
     }
 }

@@ -121,7 +121,7 @@ class ServerProcessTest {
             assertThat(server.printed).isEmpty();
             assertThat(directory.resolve("redis.log"))
                     .content()
-                    .contains("# io-threads has no effect here: ")
+                    .contains("# io-threads is ignored: ")
                     .contains("* Running mode=standalone, port=" + port + ".");
         }
     }

@@ -82,7 +82,7 @@ class UnixSocketTest {
             assertThat(unix.call("GET cart")).isEqualTo(largerThanSocketBuffer);
             assertThat(server.log())
                     .contains("Ready to accept connections tcp", "Ready to accept connections unix")
-                    .doesNotContain("no effect");
+                    .doesNotContain("is ignored");
         }
         assertThat(socket).doesNotExist();
     }

@@ -74,7 +74,7 @@ final class Control implements AutoCloseable {
                 replies.keepRest();
                 int count = socket.getInputStream().read(buffer);
                 if (count < 0) {
-                    throw new IOException("the server has closed the connection");
+                    throw new IOException("Connection closed by the server");
                 }
                 replies.feed(buffer, 0, count);
             }

@@ -63,7 +63,7 @@ final class ExternalNode extends AskedNode {
         try {
             talk.open();
         } catch (IOException e) {
-            throw new UncheckedIOException(address + " does not answer: " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot connect to " + address + ": " + e.getMessage(), e);
         }
         if (servers.mayChange()) {
             if (changed) {
@@ -112,7 +112,7 @@ final class ExternalNode extends AskedNode {
             Warnings.log(
                     LazyLogger.of(ExternalNode.class),
                     Level.WARNING,
-                    address + " goes on with parameters or users of a test, for it could not be told its own again",
+                    address + ": cannot restore the original parameters and users. Restore them manually",
                     e);
         }
     }

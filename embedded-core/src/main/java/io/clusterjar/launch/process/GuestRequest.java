@@ -66,7 +66,7 @@ final class GuestRequest {
     /** Its reply as bytes, an error when it is refused. */
     byte[] send(Control server) throws IOException {
         if (LASTING.contains(name)) {
-            return Bytes.latin1("-ERR '" + name + "' needs a connection that lasts\r\n");
+            return Bytes.latin1("-ERR '" + name + "' requires a persistent connection\r\n");
         }
         if (!WAITING.contains(name)) {
             return server.ask(new byte[][] {request})[0];

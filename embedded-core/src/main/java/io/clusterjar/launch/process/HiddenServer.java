@@ -99,7 +99,7 @@ final class HiddenServer {
         try {
             for (int attempt = 1; !tryStart(more); attempt++) {
                 if (attempt == ATTEMPTS) {
-                    throw new IOException(processes.binary() + " does not start: " + lastWords());
+                    throw new IOException(processes.binary() + " failed to start: " + lastWords());
                 }
             }
         } catch (IOException e) {
@@ -133,14 +133,14 @@ final class HiddenServer {
                 if (begun.isProcess(started.pid())) {
                     return true;
                 }
-                throw new IOException("another server answers at port " + clientPort);
+                throw new IOException("Port " + clientPort + " is in use by another server");
             } catch (IOException notYet) {
                 if (!started.isAlive()) {
                     if (lastWords().contains("in use")) {
                         begun.end();
                         return false;
                     }
-                    throw new IOException(processes.binary() + " does not start: " + lastWords(), notYet);
+                    throw new IOException(processes.binary() + " failed to start: " + lastWords(), notYet);
                 }
                 if (System.nanoTime() > deadlineNs) {
                     started.kill();
@@ -169,7 +169,7 @@ final class HiddenServer {
     private String lastWords() throws IOException {
         Path log = directory.resolve(LOG_FILE);
         if (!Files.exists(log)) {
-            return "it has written no log";
+            return "no log output";
         }
         List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
                 .lines()

@@ -105,7 +105,7 @@ final class ProcessNode extends AskedNode {
 
     Address bus() {
         if (bus == null) {
-            throw new IllegalStateException("cluster mode is off");
+            throw new IllegalStateException("Cluster mode is disabled");
         }
         return bus;
     }

@@ -45,7 +45,7 @@ final class Relay implements StreamHandler {
 
     private static Stream of(@Nullable Relay relay) {
         if (relay == null || relay.here == null) {
-            throw new IllegalStateException("nothing comes before both sides are there");
+            throw new IllegalStateException("Received data before both ends of the relay were connected");
         }
         return relay.here;
     }

@@ -87,8 +87,7 @@ public final class RunningServers extends Servers {
         if (fit < masters) {
             throw new NotAllowedException(
                     Reason.UNFIT,
-                    "masters=" + masters + " with replicas=" + replicas
-                            + " cannot be had of the running servers, which are " + groups);
+                    "The test needs masters=" + masters + " with replicas=" + replicas + ", but the external servers are " + groups);
         }
         List<Address> all = Stream.concat(
                         groups.stream().map(group -> group.get(0)),
@@ -101,7 +100,7 @@ public final class RunningServers extends Servers {
                 checkSettings(talk, server);
                 checkData(talk, server);
             } catch (IOException e) {
-                throw new UncheckedIOException(server + " does not answer: " + e.getMessage(), e);
+                throw new UncheckedIOException("Cannot connect to " + server + ": " + e.getMessage(), e);
             } finally {
                 talk.end();
             }
@@ -119,7 +118,7 @@ public final class RunningServers extends Servers {
 
     /** Each master with its replicas behind it. */
     private List<List<Address>> groups() {
-        IOException failure = new IOException("nobody was named");
+        IOException failure = new IOException("No address is configured");
         for (Address server : first) {
             ServerTalk talk = talk(server, false);
             try {
@@ -129,20 +128,20 @@ public final class RunningServers extends Servers {
                     throw new NotAllowedException(
                             Reason.UNFIT,
                             cluster
-                                    ? "a Redis without a cluster cannot be had of " + server + ", which is a cluster's"
-                                    : "a cluster cannot be had of " + server + ", which is in none");
+                                    ? "The test needs standalone Redis, but " + server + " is a cluster node"
+                                    : "The test needs a cluster, but " + server + " has cluster mode disabled");
                 }
                 return cluster ? shards(server, text(talk, "CLUSTER", "NODES")) : List.of(family(server, talk));
             } catch (IOException e) {
                 if (String.valueOf(e.getMessage()).contains("without any password")) {
-                    throw new NotAllowedException(Reason.UNFIT, "a password cannot be had of " + server);
+                    throw new NotAllowedException(Reason.UNFIT, "The test needs a password, but " + server + " has none");
                 }
                 failure = new IOException(server + ": " + e.getMessage(), e);
             } finally {
                 talk.end();
             }
         }
-        throw new UncheckedIOException("none of " + first + " can be asked; " + failure.getMessage(), failure);
+        throw new UncheckedIOException("Cannot connect to any of " + first + ". Last error: " + failure.getMessage(), failure);
     }
 
     private static String text(ServerTalk talk, String... words) {
@@ -212,7 +211,7 @@ public final class RunningServers extends Servers {
     void checkData(ServerTalk talk, Address server) {
         long keys = care == Care.REFUSE ? talk.certainReport().facts().keys() : 0;
         if (keys > 0) {
-            throw new NotAllowedException(Reason.KEYS, "A test begins without keys, and " + server + " has " + keys);
+            throw new NotAllowedException(Reason.KEYS, "The test needs an empty server, but " + server + " has " + keys + (keys == 1 ? " key" : " keys"));
         }
     }
 
@@ -228,13 +227,13 @@ public final class RunningServers extends Servers {
             if (!there.equals(value)) {
                 throw new NotAllowedException(
                         Reason.SETTINGS,
-                        name + "=" + value + " is what a test wants, and " + server + " has "
-                                + (there.isEmpty() ? "none" : there));
+                        "The test needs " + name + "=" + value + ", but " + server + " has "
+                                + (there.isEmpty() ? "no value" : there));
             }
         });
         if (!wanted.users().isEmpty()) {
             throw new NotAllowedException(
-                    Reason.SETTINGS, "user=" + wanted.users().get(0) + " is what a test wants of " + server);
+                    Reason.SETTINGS, "The test needs user=" + wanted.users().get(0) + " on " + server);
         }
     }
 
@@ -245,7 +244,7 @@ public final class RunningServers extends Servers {
                 talk.ask("CONFIG", "SET", name, wanted.asWritten(name));
             } catch (UncheckedIOException e) {
                 throw new NotAllowedException(
-                        Reason.UNFIT, name + "=" + value + " cannot be had of " + server + ": " + e.getMessage());
+                        Reason.UNFIT, "Cannot set " + name + "=" + value + " on " + server + ": " + e.getMessage());
             }
         });
         wanted.users().forEach(user -> {

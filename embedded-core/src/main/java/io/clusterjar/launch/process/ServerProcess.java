@@ -63,7 +63,7 @@ final class ServerProcess {
                     new BufferedReader(new InputStreamReader(guard.getInputStream(), StandardCharsets.US_ASCII));
             String pid = told.readLine();
             if (pid == null) {
-                throw new IOException("no shell that could start " + command);
+                throw new IOException("Cannot start " + command + ": sh did not report a process ID");
             }
             return new ServerProcess(guard, Long.parseLong(pid));
         } catch (IOException e) {

@@ -49,7 +49,7 @@ public final class Poller {
             descriptors = new DescriptorReserve();
             selector = Selector.open();
         } catch (IOException e) {
-            throw new UncheckedIOException("no selector: " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot open a selector: " + e.getMessage(), e);
         }
     }
 
@@ -136,7 +136,7 @@ public final class Poller {
             selector.close();
             descriptors.release();
         } catch (IOException e) {
-            throw new UncheckedIOException("close of the selector: " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot close the selector: " + e.getMessage(), e);
         }
     }
 

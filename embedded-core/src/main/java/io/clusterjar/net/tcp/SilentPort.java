@@ -51,7 +51,7 @@ public final class SilentPort implements AutoCloseable {
             return port;
         } catch (IOException e) {
             port.close();
-            throw new UncheckedIOException("cannot silence " + at + ": " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot drop connection attempts to " + at + ": " + e.getMessage(), e);
         }
     }
 
@@ -99,7 +99,7 @@ public final class SilentPort implements AutoCloseable {
             }
             channel.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("close of a silent port: " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot close an unresponsive port: " + e.getMessage(), e);
         }
     }
 }

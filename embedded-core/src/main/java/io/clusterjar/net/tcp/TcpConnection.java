@@ -115,7 +115,7 @@ public final class TcpConnection implements Poller.Channel {
                 keepAliveOption("TCP_KEEPCOUNT", probes);
             }
         } catch (IOException e) { // longer than this kernel counts, or the other side was faster
-            LOG.log(Level.DEBUG, "no keep-alive after " + idleMs + " ms for " + channel, e);
+            LOG.log(Level.DEBUG, listener + ": cannot set the TCP keepalive time to " + idleMs + "ms", e);
         }
     }
 
@@ -243,7 +243,7 @@ public final class TcpConnection implements Poller.Channel {
         try {
             channel.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("close of a connection: " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot close a connection: " + e.getMessage(), e);
         } finally {
             listener.onGone();
         }
@@ -278,7 +278,7 @@ public final class TcpConnection implements Poller.Channel {
         } catch (OutOfMemoryError e) {
             poller.memory().await();
             fail();
-            Warnings.log(LOG, Level.WARNING, "no memory for what came from a client: its connection is closed", e);
+            Warnings.log(LOG, Level.WARNING, "", listener, ": out of memory reading a request; closed the connection", e);
         }
     }
 
@@ -345,6 +345,6 @@ public final class TcpConnection implements Poller.Channel {
 
     @Override
     public String toString() {
-        return channel + " keeps " + pendingBytes() + " bytes";
+        return channel + " with " + pendingBytes() + " pending bytes";
     }
 }

@@ -92,7 +92,7 @@ public final class TcpDoor implements Poller.Channel {
             return new TcpDoor(poller, channel, guest);
         } catch (IOException e) {
             closeQuietly(channel, e);
-            throw new UncheckedIOException("cannot serve a port: " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot register a listening port: " + e.getMessage(), e);
         }
     }
 
@@ -125,7 +125,7 @@ public final class TcpDoor implements Poller.Channel {
         try {
             channel.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("close of a door: " + e.getMessage(), e);
+            throw new UncheckedIOException("Cannot close a listening port: " + e.getMessage(), e);
         }
     }
 
@@ -144,7 +144,7 @@ public final class TcpDoor implements Poller.Channel {
                     closeQuietly(accepted, e); // the guest left before it was served
                 } catch (OutOfMemoryError e) {
                     closeQuietly(accepted, e);
-                    Warnings.log(LOG, Level.WARNING, "no memory for a new connection, which is closed", e);
+                    Warnings.log(LOG, Level.WARNING, "", guest, ": out of memory; closed a new connection", e);
                 }
             }
         } catch (IOException e) {

@@ -61,7 +61,7 @@ public final class Directory {
     /** A door that never opens, for an address where nobody ever listened. */
     public static Door nowhere(Address at, Party outside) {
         Door door = new Door(at, outside, stream -> {
-            throw new IllegalStateException("nobody listens at " + at);
+            throw new IllegalStateException("No node is listening on " + at);
         });
         door.close();
         return door;
@@ -98,7 +98,7 @@ public final class Directory {
         public void close() {
             open = false;
             acceptor = stream -> {
-                throw new IllegalStateException("nobody listens any more at " + address);
+                throw new IllegalStateException("The listener on " + address + " is closed");
             };
         }
 

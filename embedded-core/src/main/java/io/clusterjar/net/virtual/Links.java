@@ -18,7 +18,7 @@ public record Links(Endpoints from, Endpoints to, Set<StreamPlane> planes, boole
     /** Takes a copy of the planes. */
     public Links {
         if (planes.isEmpty()) {
-            throw new IllegalArgumentException("planes=[] names no plane");
+            throw new IllegalArgumentException("planes=[] must contain at least one plane");
         }
         planes = Collections.unmodifiableSet(EnumSet.copyOf(planes));
     }

@@ -65,7 +65,7 @@ public final class Pipe extends LinkWatcher {
     interface SegmentSink extends Sink {
         @Override
         default void arrive(Pipe pipe, byte[] bytes, int lengthBytes) {
-            throw new IllegalStateException("segments only: " + pipe.link());
+            throw new IllegalStateException("The link accepts only segments: " + pipe.link());
         }
 
         void arrive(Segment segment);
@@ -224,7 +224,7 @@ public final class Pipe extends LinkWatcher {
     private void starved(OutOfMemoryError error) {
         lane.awaitMemory();
         reset();
-        Warnings.log(LOG, Level.WARNING, "no memory for what is on its way: a stream is reset on ", link, "", error);
+        Warnings.log(LOG, Level.WARNING, "", link, ": out of memory for data in transit; reset the connection", error);
     }
 
     /** On a link that has faults, or behind others. */
@@ -363,7 +363,7 @@ public final class Pipe extends LinkWatcher {
             try {
                 observer.onPackets(link, packets, lengthBytes, enteredNs);
             } catch (OutOfMemoryError e) { // who only looks on must not end what he looks at
-                Warnings.log(LOG, Level.WARNING, "no memory to note what passes on ", link, "", e);
+                Warnings.log(LOG, Level.WARNING, "", link, ": out of memory; traffic was not recorded", e);
             }
         }
     }

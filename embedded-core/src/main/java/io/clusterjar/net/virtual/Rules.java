@@ -37,7 +37,7 @@ public final class Rules {
      */
     public static Rule.Factory loss(double probability) {
         if (!(probability >= 0 && probability <= 1)) {
-            throw new IllegalArgumentException("probability=" + probability + " is not within 0 to 1");
+            throw new IllegalArgumentException("probability=" + probability + " must be between 0 and 1");
         }
         return (link, random, nowNs) -> (lengthBytes, now) -> stallNs(probability, random);
     }
@@ -45,7 +45,7 @@ public final class Rules {
     /** At most {@code bytesPerSecond} pass, all streams of the link together. */
     public static Rule.Factory bandwidth(long bytesPerSecond) {
         if (bytesPerSecond <= 0) {
-            throw new IllegalArgumentException("bytesPerSecond=" + bytesPerSecond + " is not positive");
+            throw new IllegalArgumentException("bytesPerSecond=" + bytesPerSecond + " must be positive");
         }
         return (link, random, nowNs) -> new Bandwidth(bytesPerSecond);
     }
@@ -55,7 +55,7 @@ public final class Rules {
         long upNs = TimeLimits.check("up", up).toNanos();
         long downNs = TimeLimits.check("down", down).toNanos();
         if (upNs + downNs == 0) {
-            throw new IllegalArgumentException("up=" + up + " and down=" + down + " are both zero");
+            throw new IllegalArgumentException("up=0s and down=0s must not both be zero");
         }
         return (link, random, nowNs) -> new Flaky(nowNs, upNs, downNs);
     }

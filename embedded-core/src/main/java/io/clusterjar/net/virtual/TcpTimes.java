@@ -31,11 +31,11 @@ public record TcpTimes(long firstNs, long longestNs, int retries, int orphanRetr
     public TcpTimes {
         if (firstNs <= 0 || synNs <= 0 || longestNs < firstNs || longestNs < synNs) {
             throw new IllegalArgumentException(
-                    "firstNs=" + firstNs + " synNs=" + synNs + " longestNs=" + longestNs + " do not ascend from 1");
+                    "firstNs=" + firstNs + " synNs=" + synNs + " longestNs=" + longestNs + " must be positive and in ascending order");
         }
         if (retries < 0 || orphanRetries < 0 || synRetries < 0) {
             throw new IllegalArgumentException("retries=" + retries + " orphanRetries=" + orphanRetries + " synRetries="
-                    + synRetries + " is negative");
+                    + synRetries + " must not be negative");
         }
     }
 

@@ -268,7 +268,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         } catch (OutOfMemoryError e) {
             owner.lane().awaitMemory();
             reset();
-            Warnings.log(LOG, Level.WARNING, "no memory for a new stream, which is reset: ", this, "", e);
+            Warnings.log(LOG, Level.WARNING, "", owner.endpoint(), ": out of memory; reset a new connection", e);
         }
     }
 
@@ -293,7 +293,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
             case REFUSED -> onEnd(CloseCause.REFUSED);
             case FIN -> onEnd(CloseCause.END_OF_STREAM);
             case RST -> onEnd(CloseCause.RESET);
-            case SYN -> throw new IllegalStateException("a wish to connect is the kernel's to answer");
+            case SYN -> throw new IllegalStateException("Unexpected SYN on an existing connection");
         }
     }
 

@@ -50,7 +50,7 @@ final class Authority {
         if (node != null) {
             for (ConfNode line : node.scope()) {
                 if (!line.is("Auth")) {
-                    throw line.refusal("is unknown; Authority has Auth only");
+                    throw line.refusal("is unknown; Authority accepts only Auth");
                 }
                 Right right = right(line);
                 authority.rights.removeIf(other -> other.password.equals(right.password));
@@ -71,7 +71,7 @@ final class Authority {
                     case "read" -> Access.READ;
                     case "write" -> Access.WRITE;
                     case "admin" -> Access.ADMIN;
-                    default -> throw line.refusal("is none of read, write, admin");
+                    default -> throw line.refusal("must be read, write or admin");
                 };
             } else if (line.is("KeyPrefix")) {
                 both = List.of(line.rawValue().split("\\s+"));

@@ -53,7 +53,7 @@ record ConfNode(String place, String key, String rawValue, List<ConfNode> childr
         Matcher parts = Pattern.compile("\\+?(\\d{1,12})\\s*(s|ms?|us?)?", Pattern.CASE_INSENSITIVE)
                 .matcher(rawValue);
         if (!parts.matches()) {
-            throw refusal("is no time, such as 2, 2s, 500ms or 100us");
+            throw refusal("is not a duration such as 2, 2s, 500ms or 100us");
         }
         String unit = parts.group(2) == null ? "s" : parts.group(2).toLowerCase(java.util.Locale.ROOT);
         return Long.parseLong(parts.group(1)) * (unit.startsWith("s") ? 1_000_000L : unit.startsWith("m") ? 1000L : 1L);
@@ -73,7 +73,7 @@ record ConfNode(String place, String key, String rawValue, List<ConfNode> childr
     /** The lines within its braces, which it must have. */
     List<ConfNode> scope() {
         if (children.isEmpty()) {
-            throw refusal("wants lines within braces");
+            throw refusal("requires a block in braces");
         }
         return children;
     }

@@ -87,7 +87,7 @@ final class ConfParser {
             throw error(place, "a closing brace must be on a line of its own");
         }
         if (openBlocks.poll() == null) {
-            throw error(place, "a brace is closed that was not opened");
+            throw error(place, "a closing brace has no matching opening brace");
         }
     }
 

@@ -31,26 +31,26 @@ final class DataCenters {
     static @Nullable DataCenters of(String fileName, @Nullable ConfNode node, String local) {
         if (node == null) {
             if (!local.isEmpty()) {
-                throw new IllegalArgumentException(fileName + ": LocalDC=" + local + " is none of DataCenter { .. }");
+                throw new IllegalArgumentException(fileName + ": LocalDC=" + local + " is not defined in DataCenter { .. }");
             }
             return null;
         }
         DataCenters all = new DataCenters(local);
         for (ConfNode line : node.scope()) {
             if (!line.is("DC")) {
-                throw line.refusal("is unknown; DataCenter has DC only");
+                throw line.refusal("is unknown; DataCenter accepts only DC");
             }
             if (all.centers.put(line.value(), center(line)) != null) {
-                throw line.refusal("is there twice");
+                throw line.refusal("is defined twice");
             }
         }
         if (!all.centers.containsKey(local)) {
-            throw node.refusal("wants a LocalDC that is one of " + all.centers.keySet() + ", not \"" + local + "\"");
+            throw node.refusal("requires LocalDC to be one of " + all.centers.keySet() + ", not \"" + local + "\"");
         }
         for (Center center : all.centers.values()) {
             for (String other : center.policy.keySet()) {
                 if (!all.centers.containsKey(other)) {
-                    throw node.refusal("has a ReadPolicy of " + center.name + " for " + other + ", which it lacks");
+                    throw node.refusal("has a ReadPolicy of " + center.name + " for " + other + ", which is not defined");
                 }
             }
         }
@@ -66,7 +66,7 @@ final class DataCenters {
                 for (ConfNode other : line.scope()) {
                     String[] numbers = other.value().split("\\s+");
                     if (numbers.length > 2 || !other.value().matches("\\d{1,6}(\\s+\\d{1,6})?")) {
-                        throw other.refusal("is no priority with a weight");
+                        throw other.refusal("must be a priority and an optional weight");
                     }
                     center.policy.put(
                             other.key(),

@@ -44,12 +44,12 @@ final class Latencies {
                     ? known.all().stream().map(ProxyCommand::name).toList()
                     : List.of(name);
             if (known.find(names.get(0)) == null) {
-                throw line.refusal("is no command");
+                throw line.refusal("is not a known command");
             }
             switch (line.key()) {
                 case "+" -> commands.addAll(names);
                 case "-" -> names.forEach(commands::remove);
-                default -> throw line.refusal("is neither + nor -");
+                default -> throw line.refusal("must start with + or -");
             }
         }
     }

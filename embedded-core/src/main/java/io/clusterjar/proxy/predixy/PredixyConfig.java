@@ -29,7 +29,7 @@ public final class PredixyConfig {
             "LogErrorSample", "1");
 
     private static final Includes NO_INCLUDES = (including, name) -> {
-        throw new IllegalArgumentException("Include=" + name + " is for files only");
+        throw new IllegalArgumentException("Include=" + name + " is supported only in a configuration file");
     };
 
     private final String fileName;
@@ -82,7 +82,7 @@ public final class PredixyConfig {
         ConfNode memory = single.get("maxmemory");
         maxMemoryBytes = memory == null ? 0 : ConfNode.bytes(memory.value());
         if (memory != null && maxMemoryBytes < 0) {
-            throw memory.refusal("is no size, such as 100M or 2G");
+            throw memory.refusal("is not a size such as 100M or 2G");
         }
         authority = Authority.of(single.get("authority"));
         centers = DataCenters.of(fileName, single.get("datacenter"), localCenter);
@@ -113,8 +113,8 @@ public final class PredixyConfig {
         String port = value.substring(colon + 1);
         if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > Address.MAX_PORT) {
             String why = value
-                    + (value.startsWith("/") ? " is a Unix socket; only host:port is served here" : " is no host:port");
-            throw line == null ? new IllegalArgumentException(why) : line.refusal("names no place: " + why);
+                    + (value.startsWith("/") ? " is a Unix socket; only host:port is supported" : " is not of the form host:port");
+            throw line == null ? new IllegalArgumentException(why) : line.refusal("is not a valid address: " + why);
         }
         return new Address(value.substring(0, colon), Integer.parseInt(port));
     }
@@ -144,8 +144,7 @@ public final class PredixyConfig {
             if (i < groups.size()) {
                 replace(named, groups.get(i), moved);
             } else if (!named.isEmpty()) { // else it would go to where they are
-                throw new IllegalArgumentException("the pool has " + servers.groups.size() + " groups, but there are "
-                        + groups.size() + " masters to stand for them");
+                throw new IllegalArgumentException("the pool has " + servers.groups.size() + " groups, but the deployment has " + groups.size() + " masters. Configure one master per group");
             }
         }
         return new PredixyConfig(fileName, lines, bind, moved);
@@ -175,7 +174,7 @@ public final class PredixyConfig {
     /** The same with further lines at its end. */
     public PredixyConfig and(String text) {
         List<ConfNode> all = new ArrayList<>(lines);
-        all.addAll(ConfParser.parse(new IncludeStack.File(ConfigSource.of("further lines", text)), NO_INCLUDES));
+        all.addAll(ConfParser.parse(new IncludeStack.File(ConfigSource.of("additional lines", text)), NO_INCLUDES));
         return new PredixyConfig(fileName, all, bind, places);
     }
 

@@ -110,7 +110,7 @@ record ProxyCommand(String name, int least, int most, Access access, Keys keys, 
                         case "keyat3" -> keys = Keys.THIRD;
                         default ->
                             throw line.refusal(
-                                    "has no mode " + word + "; there are read, write, admin, keyAt2, keyAt3");
+                                    "has the unknown mode " + word + "; valid modes are read, write, admin, keyAt2, keyAt3");
                     }
                 }
             } else {

@@ -76,7 +76,7 @@ final class ServersConfig {
                 found = switch (line.value().toLowerCase(Locale.ROOT)) {
                     case "fixed" -> Source.FIXED;
                     case "sentinel" -> Source.SENTINEL;
-                    default -> throw line.refusal("is neither fixed nor sentinel");
+                    default -> throw line.refusal("must be fixed or sentinel");
                 };
             } else if (!readCommon(line) && !(source == Source.CLUSTER ? readCluster(line) : readGroups(line))) {
                 throw line.refusal("is unknown");
@@ -94,7 +94,7 @@ final class ServersConfig {
         int count = (cluster == null ? 0 : 1) + (sentinel == null ? 0 : 1) + (standalone == null ? 0 : 1);
         if (count != 1) {
             throw new IllegalArgumentException(
-                    fileName + ": there are " + count + " server pools; predixy wants one of "
+                    fileName + ": found " + count + " server pools; predixy requires exactly one of "
                             + "ClusterServerPool, SentinelServerPool, StandaloneServerPool");
         }
         return cluster != null
@@ -147,7 +147,7 @@ final class ServersConfig {
             case "hashtag" -> {
                 hashTag = line.rawValue();
                 if (!hashTag.isEmpty() && hashTag.length() != 2) {
-                    throw line.refusal("has not two characters");
+                    throw line.refusal("must have exactly two characters");
                 }
             }
             default -> {
@@ -163,14 +163,14 @@ final class ServersConfig {
                 return each;
             }
         }
-        throw line.refusal("is none of " + List.of(all).toString().toLowerCase(Locale.ROOT));
+        throw line.refusal("must be one of " + List.of(all).toString().toLowerCase(Locale.ROOT));
     }
 
     /** {@code + password@host:port}. */
     private void addSeeds(List<Seed> into, ConfNode node) {
         for (ConfNode line : node.children()) {
             if (!line.key().equals("+")) {
-                throw line.refusal("does not begin with +");
+                throw line.refusal("must start with +");
             }
             int at = line.rawValue().indexOf('@');
             Address named = PredixyConfig.address(
@@ -184,10 +184,10 @@ final class ServersConfig {
     private void check(ConfNode node) {
         if (source == Source.CLUSTER) {
             if (databases != 1) {
-                throw node.refusal("has Databases=" + databases + ", but a cluster has one");
+                throw node.refusal("has Databases=" + databases + ", but a cluster has only one database");
             }
             if (seeds.isEmpty()) {
-                throw node.refusal("names no Servers");
+                throw node.refusal("has no Servers");
             }
             return;
         }
@@ -195,7 +195,7 @@ final class ServersConfig {
             throw node.refusal("has no Group");
         }
         if (source == Source.SENTINEL && seeds.isEmpty()) {
-            throw node.refusal("names no Sentinels");
+            throw node.refusal("has no Sentinels");
         }
         Set<String> names = new HashSet<>();
         for (GroupConfig group : groups) {
@@ -207,7 +207,7 @@ final class ServersConfig {
             }
         }
         if (groups.size() > 1 && (hash == null || distribution == null)) {
-            throw node.refusal("has several groups, so it wants Hash and Distribution");
+            throw node.refusal("has several groups, so it requires Hash and Distribution");
         }
     }
 }

@@ -21,12 +21,12 @@ public record BackendConfig(Address address, int weight, String name) {
     static BackendConfig parse(String text) {
         if (text.startsWith("/")) {
             throw new IllegalArgumentException(
-                    "servers: " + text + " is a Unix socket; only host:port is reached here");
+                    "servers: " + text + " is a Unix socket; only host:port is supported");
         }
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "servers: " + text + " has not the form \"hostname:port:weight [name]\"");
+                    "servers: " + text + " is not of the form \"hostname:port:weight [name]\"");
         }
         int port = Directives.number("port of servers: " + text, parts.group("port"), 1, Address.MAX_PORT);
         int weight = Directives.number("weight of servers: " + text, parts.group("weight"), 1, Integer.MAX_VALUE);

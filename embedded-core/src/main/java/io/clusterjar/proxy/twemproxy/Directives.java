@@ -67,7 +67,7 @@ final class Directives {
                 return each;
             }
         }
-        throw new IllegalArgumentException(key + "=" + value + " is not a valid " + key + "; there are "
+        throw new IllegalArgumentException(key + "=" + value + " is not a valid " + key + "; valid values are "
                 + Arrays.stream(all).map(Directives::word).collect(Collectors.joining(", ")));
     }
 
@@ -84,10 +84,10 @@ final class Directives {
         }
         if (value.startsWith("/")) {
             throw new IllegalArgumentException(
-                    key + "=" + value + " is a Unix socket; only hostname:port is served here");
+                    key + "=" + value + " is a Unix socket; only hostname:port is supported");
         }
         if (colon < 1) {
-            throw new IllegalArgumentException(key + "=" + value + " has not the form \"hostname:port\"");
+            throw new IllegalArgumentException(key + "=" + value + " is not of the form \"hostname:port\"");
         }
         int port = number("port of " + key, value.substring(colon + 1), 0, Address.MAX_PORT);
         return new Address(value.substring(0, colon), port);

@@ -174,7 +174,7 @@ enum KeyHash {
         try {
             return MessageDigest.getInstance("MD5");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM has no MD5, which decides where twemproxy keeps a key", e);
+            throw new IllegalStateException("MD5 is unavailable on this JVM, but twemproxy needs it to distribute keys", e);
         }
     }
 

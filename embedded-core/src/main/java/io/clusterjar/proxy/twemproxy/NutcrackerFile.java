@@ -23,7 +23,7 @@ public final class NutcrackerFile {
             return new YamlPools(source).read();
         } catch (NoClassDefFoundError e) {
             throw new IllegalStateException(
-                    "reading nutcracker.yml takes org.snakeyaml:snakeyaml-engine on the class path", e);
+                    "Reading nutcracker.yml requires org.snakeyaml:snakeyaml-engine on the class path", e);
         }
     }
 }

@@ -61,7 +61,7 @@ final class PoolClient implements StreamHandler {
             }
             requests.keepRest();
             if (requests.isStarved()) {
-                throw new ProtocolError("no memory for a request");
+                throw new ProtocolError("out of memory reading a request");
             }
         } catch (ProtocolError e) {
             pool.clientErrors++;
@@ -79,7 +79,7 @@ final class PoolClient implements StreamHandler {
         } else if (shape == Shape.PING) {
             say(PONG);
         } else if (shape == Shape.MOVE) {
-            throw new ProtocolError("MOVE is not passed on");
+            throw new ProtocolError("MOVE is not forwarded");
         } else {
             forward(shape, args);
         }

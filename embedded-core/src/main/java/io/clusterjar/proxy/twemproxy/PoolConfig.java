@@ -79,7 +79,7 @@ public final class PoolConfig {
         from.flag("reuseport"); // there is one process
         from.checkKnown();
         if (!redis) {
-            throw new IllegalArgumentException("redis=false: only pools with \"redis: true\" are served here");
+            throw new IllegalArgumentException("redis=false: only pools with \"redis: true\" are supported");
         }
         if (!hashTag.isEmpty() && hashTag.length() != 2) {
             throw new IllegalArgumentException(
@@ -95,7 +95,7 @@ public final class PoolConfig {
         Set<String> names = new HashSet<>();
         for (BackendConfig server : servers) {
             if (!names.add(server.name())) {
-                throw new IllegalArgumentException("servers: two have the same name " + server.name());
+                throw new IllegalArgumentException("servers: two servers have the same name " + server.name());
             }
         }
     }

@@ -13,7 +13,7 @@ public final class Closing {
         CloseHelper.close(
                 failure -> {
                     throw new UncheckedIOException(
-                            "close of " + opened + ": " + failure.getMessage(), new IOException(failure));
+                            "Cannot close " + opened + ": " + failure.getMessage(), new IOException(failure));
                 },
                 opened);
     }

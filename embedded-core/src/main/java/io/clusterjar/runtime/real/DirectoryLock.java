@@ -24,7 +24,7 @@ import java.util.zip.CRC32;
  */
 final class DirectoryLock implements Closeable {
     private static final Logger LOG = LazyLogger.of(DirectoryLock.class);
-    private static final String USED_IN_JVM = "another node of this JVM uses the directory";
+    private static final String USED_IN_JVM = "the directory is in use by another node in this JVM";
 
     private final Closeable guard;
     private final FileChannel lock;
@@ -63,7 +63,7 @@ final class DirectoryLock implements Closeable {
         } catch (OverlappingFileLockException e) {
             throw refused(channel, directory, new IOException(USED_IN_JVM, e));
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "the file system cannot lock the directory " + parent, e);
+            LOG.log(Level.DEBUG, parent + ": the file system does not support locking this directory", e);
         }
         return channel;
     }
@@ -71,7 +71,7 @@ final class DirectoryLock implements Closeable {
     private static FileChannel lock(FileChannel channel, Path directory) {
         try {
             if (channel.tryLock() == null) {
-                throw new IOException("another process uses the directory");
+                throw new IOException("the directory is in use by another process");
             }
             return channel;
         } catch (OverlappingFileLockException e) {

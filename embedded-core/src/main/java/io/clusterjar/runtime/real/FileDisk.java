@@ -324,7 +324,7 @@ public final class FileDisk implements Disk {
             throw failed("opening", name, new IOException(e.getReason(), e));
         }
         if (!resolved.startsWith(directory) && sharer.isEmpty() || resolved.equals(directory)) {
-            throw new IllegalArgumentException("name=" + name + " leads out of the directory");
+            throw new IllegalArgumentException("name=" + name + " is outside the node's directory");
         }
         return resolved;
     }

@@ -45,7 +45,7 @@ public final class PortChooser {
                 return port;
             }
         }
-        throw new UncheckedIOException(new IOException("no port is free on " + host));
+        throw new UncheckedIOException(new IOException("No free port on " + host));
     }
 
     /**
@@ -79,7 +79,7 @@ public final class PortChooser {
                 Closing.close(channel);
             }
         }
-        throw new UncheckedIOException(new IOException("no port with a free bus port is free on " + at.host()));
+        throw new UncheckedIOException(new IOException("No free pair of client port and cluster bus port on " + at.host()));
     }
 
     /**

@@ -171,7 +171,7 @@ public final class SocketDoor implements TcpDoor.Guest {
     public void onTrouble(IOException cause) {
         if (loop.nowNs() >= nextWarningNs) {
             nextWarningNs = loop.nowNs() + WARNING_INTERVAL_NS;
-            Warnings.log(LOG, Logger.Level.WARNING, "node " + host.endpoint() + " cannot accept at " + at, cause);
+            Warnings.log(LOG, Logger.Level.WARNING, host.endpoint() + ": cannot accept connections on " + at, cause);
         }
         if (door != null) {
             door.bar(true);
@@ -248,5 +248,10 @@ public final class SocketDoor implements TcpDoor.Guest {
             conditions = changed;
             SocketDoor.this.refresh();
         }
+    }
+
+    @Override
+    public String toString() {
+        return host.endpoint();
     }
 }

@@ -161,7 +161,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         } catch (OutOfMemoryError e) {
             loop.awaitMemory();
             cutOff();
-            Warnings.log(LOG, Level.WARNING, "no memory for a new connection, which is closed", e);
+            Warnings.log(LOG, Level.WARNING, "", host.endpoint(), ": out of memory; closed a new connection", e);
         }
     }
 
@@ -517,5 +517,10 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
                 }
             }
         }
+    }
+
+    @Override
+    public String toString() {
+        return host.endpoint();
     }
 }

@@ -80,7 +80,7 @@ public final class UnixListener implements Net.Listener, TcpDoor.Guest {
             }
             IOException cause = e instanceof IOException failure
                     ? failure
-                    : new IOException("this platform has no Unix sockets or no file permissions for them", e);
+                    : new IOException("this platform does not support Unix sockets or their permissions", e);
             throw FileDisk.failed("Failed opening Unix socket", file.toString(), cause);
         }
     }
@@ -105,7 +105,7 @@ public final class UnixListener implements Net.Listener, TcpDoor.Guest {
 
     @Override
     public void onTrouble(IOException cause) {
-        Warnings.log(LOG, Level.WARNING, "node " + host.endpoint() + " cannot accept at " + file, cause);
+        Warnings.log(LOG, Level.WARNING, host.endpoint() + ": cannot accept connections on " + file, cause);
         door.bar(true);
         host.lane().schedule(host.lane().nowNs() + ACCEPT_RETRY_NS, () -> {
             if (!closed) {
@@ -130,7 +130,12 @@ public final class UnixListener implements Net.Listener, TcpDoor.Guest {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            Warnings.log(LOG, Level.WARNING, "node " + host.endpoint() + " cannot remove the socket " + file, e);
+            Warnings.log(LOG, Level.WARNING, host.endpoint() + ": cannot delete the socket file " + file, e);
         }
+    }
+
+    @Override
+    public String toString() {
+        return host.endpoint();
     }
 }

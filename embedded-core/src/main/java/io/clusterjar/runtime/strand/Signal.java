@@ -44,7 +44,7 @@ public final class Signal {
             strands.await(() -> raised, untilNs);
         } else if (!raised) {
             if (waiting != null) {
-                throw new IllegalStateException(waiting + " waits for it already");
+                throw new IllegalStateException(waiting + " is already waiting for this signal");
             }
             waiting = strand;
             try {

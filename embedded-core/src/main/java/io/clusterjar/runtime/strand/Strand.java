@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.strand;
 
+import io.clusterjar.time.Durations;
 import io.clusterjar.net.virtual.Lane;
 import java.time.Duration;
 import java.util.List;
@@ -144,7 +145,7 @@ public final class Strand {
                 standStill();
             }
             if (refusals > MOST_REFUSALS) {
-                throw new IllegalStateException("strand " + name + " was told " + MOST_REFUSALS + " times to end");
+                throw new IllegalStateException("Simulated thread " + name + " ignored " + MOST_REFUSALS + " requests to stop. Do not catch Error or Throwable in a loop");
             }
             throw new StrandEnded();
         }
@@ -191,7 +192,7 @@ public final class Strand {
             awaitBaton();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            giveUp("the world's thread was interrupted while strand " + name + " ran");
+            giveUp("The simulation was interrupted while simulated thread " + name + " was running");
         } finally {
             owner.running(null);
         }
@@ -214,23 +215,18 @@ public final class Strand {
                 waitedMs += LOOK_MS;
             }
             if (waitedMs >= owner.patience().waitingMs()) {
-                giveUp("strand " + name + " has waited for " + waitedMs
-                        + " ms of real time while it was its turn. In virtual time nothing happens "
-                        + "meanwhile, so it may wait for ever: what it waits for must be of the simulation "
-                        + "(a reply, a sleep of the run's clock), not a lock that another strand holds, "
-                        + "Thread.sleep, a future or a queue");
+                giveUp("Simulated thread " + name + " blocked for " + Durations.formatMs(waitedMs) + " of real time, which stops virtual time. Wait only for replies or on the run's clock," + " not for Thread.sleep, a future, a queue or a lock that another simulated thread holds");
                 return;
             }
             if (busyMs >= owner.patience().busyMs()) {
-                giveUp("strand " + name + " has run for " + busyMs
-                        + " ms of real time without waiting in virtual time");
+                giveUp("Simulated thread " + name + " ran for " + Durations.formatMs(busyMs) + " of real time without waiting in virtual time");
                 return;
             }
         }
     }
 
     private void giveUp(String why) {
-        StrandStuckException stuck = new StrandStuckException(why + ". It stands:" + stack());
+        StrandStuckException stuck = new StrandStuckException(why + ". Stack trace:" + stack());
         state = State.LOST;
         ending = true;
         owner.running(null); // before it wakes: the world is not its own any more
@@ -244,9 +240,9 @@ public final class Strand {
             out.append("\n    at ").append(text(frame));
         }
         for (Map.Entry<String, String> other : owner.places(this).entrySet()) {
-            out.append("\n  strand ")
+            out.append("\n  simulated thread ")
                     .append(other.getKey())
-                    .append(" waits at ")
+                    .append(" is waiting at ")
                     .append(other.getValue());
         }
         return out.toString();
@@ -260,7 +256,7 @@ public final class Strand {
                 return text(frame);
             }
         }
-        return "its beginning";
+        return "its entry point";
     }
 
     private static String text(StackTraceElement frame) {
@@ -287,6 +283,6 @@ public final class Strand {
 
     @Override
     public String toString() {
-        return "strand " + name + " " + state;
+        return "simulated thread " + name + " " + state;
     }
 }

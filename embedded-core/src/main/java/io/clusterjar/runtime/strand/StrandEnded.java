@@ -8,6 +8,6 @@ final class StrandEnded extends Error {
     private static final long serialVersionUID = 1;
 
     StrandEnded() {
-        super("the simulation has ended", null, false, false);
+        super("The simulation has ended", null, false, false);
     }
 }

@@ -1,5 +1,6 @@
 package io.clusterjar.runtime.strand;
 
+import io.clusterjar.time.Durations;
 import io.clusterjar.net.virtual.Lane;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -167,7 +168,7 @@ public final class Strands {
     /** Lets {@code duration} of virtual time pass. */
     public void sleep(Duration duration) {
         if (duration.isNegative()) {
-            throw new IllegalArgumentException("duration=" + duration + " is negative");
+            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must not be negative");
         }
         Strand strand = current();
         if (strand == null) {

@@ -17,7 +17,7 @@ final class VirtualSocket extends Socket {
         try {
             return new VirtualSocket(new VirtualSocketImpl(client));
         } catch (SocketException e) {
-            throw new IllegalStateException("a socket that is not connected cannot fail", e);
+            throw new IllegalStateException("Cannot create a simulated socket", e);
         }
     }
 }

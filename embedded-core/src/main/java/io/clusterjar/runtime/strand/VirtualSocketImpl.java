@@ -335,12 +335,12 @@ final class VirtualSocketImpl extends SocketImpl {
 
     @Override
     protected void listen(int backlog) throws IOException {
-        throw new SocketException("a client's socket does not listen");
+        throw new SocketException("A simulated client socket cannot listen");
     }
 
     @Override
     protected void accept(SocketImpl accepted) throws IOException {
-        throw new SocketException("a client's socket does not accept");
+        throw new SocketException("A simulated client socket cannot accept connections");
     }
 
     @Override

@@ -64,7 +64,7 @@ public final class Authority {
                     extension("2.5.29.19", true, Der.sequence(Der.yes())), // it is an authority
                     extension("2.5.29.15", true, Der.bits(1, (byte) 0x06))); // signs certificates and revocations
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM cannot make certificates: " + e, e);
+            throw new IllegalStateException("Cannot generate certificates on this JVM: " + e, e);
         }
     }
 
@@ -93,7 +93,7 @@ public final class Authority {
                     pair.getPrivate(),
                     List.of(certificate(subject, pair.getPublic(), extensions.toArray(new byte[0][]))));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM cannot make certificates: " + e, e);
+            throw new IllegalStateException("Cannot generate certificates on this JVM: " + e, e);
         }
     }
 
@@ -104,7 +104,7 @@ public final class Authority {
         try {
             return Der.field(IP_FIELD, false, InetAddress.getByName(host).getAddress());
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("host=" + host + " is no address", e);
+            throw new IllegalArgumentException("host=" + host + " is not a valid IP address", e);
         }
     }
 

@@ -36,7 +36,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
                 reading(files.certificate(), () -> Pem.certificates(Path.of(files.certificate())));
         PrivateKey key = reading(files.key(), () -> Pem.key(Path.of(files.key()), files.password()));
         if (!areOfEachOther(chain.get(0).getPublicKey(), key)) {
-            throw new KeyManagementException(files.key() + " is not the key of " + files.certificate());
+            throw new KeyManagementException("Private key " + files.key() + " does not match the certificate " + files.certificate());
         }
         return new Credentials(key, chain);
     }
@@ -146,7 +146,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
             context.init(keys, trust(trusted), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM has no TLS: " + e, e);
+            throw new IllegalStateException("TLS is unavailable on this JVM: " + e, e);
         }
     }
 

@@ -140,7 +140,7 @@ final class Der {
                 }
             }
             if (length < 0 || from > content.length || length > content.length - from) {
-                throw new IllegalArgumentException("what should be DER ends too soon");
+                throw new IllegalArgumentException("Truncated DER data");
             }
             if (found == tag) {
                 return Arrays.copyOfRange(content, from, from + length);

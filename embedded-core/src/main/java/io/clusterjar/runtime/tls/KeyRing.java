@@ -91,9 +91,9 @@ public final class KeyRing {
             write(ring.serverKeyFile(), Pem.text(server.key()));
             return ring;
         } catch (IOException e) {
-            throw new UncheckedIOException("certificates cannot be written: " + e, e);
+            throw new UncheckedIOException("Cannot write the certificates: " + e, e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM cannot write certificates: " + e, e);
+            throw new IllegalStateException("Cannot encode the certificates on this JVM: " + e, e);
         }
     }
 
@@ -176,9 +176,9 @@ public final class KeyRing {
             }
             return Files.move(draft, deletedAtExit(file), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new UncheckedIOException("a key store cannot be written: " + e, e);
+            throw new UncheckedIOException("Cannot write the key store: " + e, e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM cannot write key stores: " + e, e);
+            throw new IllegalStateException("Cannot create a key store on this JVM: " + e, e);
         }
     }
 
@@ -200,7 +200,7 @@ public final class KeyRing {
             }
             Files.delete(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException("certificates cannot be deleted: " + e, e);
+            throw new UncheckedIOException("Cannot delete the certificates: " + e, e);
         }
     }
 }

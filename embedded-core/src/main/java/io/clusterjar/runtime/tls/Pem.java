@@ -68,7 +68,7 @@ public final class Pem {
             }
         }
         if (found.isEmpty()) {
-            throw new IOException("there is no certificate in it");
+            throw new IOException("the file contains no certificate");
         }
         return found;
     }
@@ -92,7 +92,7 @@ public final class Pem {
                     byte[] content = Objects.requireNonNull(Der.find(block.bytes, Der.SEQUENCE));
                     byte[] curve = Der.find(content, CURVE_FIELD);
                     if (curve == null) {
-                        throw new IOException("its key does not say which curve it is on");
+                        throw new IOException("the EC private key does not specify its curve");
                     }
                     return key(wrapped(Der.sequence(Der.id(ELLIPTIC), curve), block.bytes));
                 }
@@ -102,7 +102,7 @@ public final class Pem {
                 default -> {} // certificates, parameters
             }
         }
-        throw new IOException("there is no private key in it that can be read; `openssl pkcs8 -topk8` writes such");
+        throw new IOException("the file contains no readable private key. Convert it with `openssl pkcs8 -topk8`");
     }
 
     /** An older form of a key within the one that all keys have today. */
@@ -125,7 +125,7 @@ public final class Pem {
 
     private static PrivateKey key(byte[] bytes) throws GeneralSecurityException {
         PKCS8EncodedKeySpec spec = new PKCS8EncodedKeySpec(bytes);
-        InvalidKeySpecException failure = new InvalidKeySpecException("its key is of no kind that Java knows");
+        InvalidKeySpecException failure = new InvalidKeySpecException("the private key uses an unsupported algorithm");
         for (String algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(spec);
@@ -143,7 +143,7 @@ public final class Pem {
             try {
                 blocks.add(new Block(matcher.group(1), Base64.getMimeDecoder().decode(matcher.group(2))));
             } catch (IllegalArgumentException e) {
-                throw new IOException("its block " + matcher.group(1) + " is damaged", e);
+                throw new IOException("the PEM block " + matcher.group(1) + " is corrupt", e);
             }
         }
         return blocks;

@@ -184,7 +184,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
             rest = null;
             early = null;
             beneath().reset();
-            Warnings.log(LOG, Level.WARNING, "a connection by TLS is closed", cause);
+            Warnings.log(LOG, Level.WARNING, "", beneath(), ": closed the TLS connection after an error", cause);
             handler().onClose(this, CloseCause.RESET);
         }
     }
@@ -199,7 +199,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         try {
             return work.of(engine, from, to);
         } catch (RuntimeException e) {
-            throw new SSLException("the engine has failed", e);
+            throw new SSLException("The TLS engine failed", e);
         }
     }
 
@@ -228,7 +228,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         if (established
                 && next != HandshakeStatus.NOT_HANDSHAKING
                 && !engine.getSession().getProtocol().equals(NEWEST)) {
-            throw new SSLException("hands are shaken once: who wants to do it again and again keeps a node busy");
+            throw new SSLException("TLS renegotiation is not supported");
         }
         return next;
     }
@@ -260,7 +260,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
     }
 
     private void end(SSLException cause) {
-        LOG.log(Level.DEBUG, "TLS with " + remote() + " failed", cause);
+        LOG.log(Level.DEBUG, beneath() + ": TLS with " + remote() + " failed", cause);
         sayGoodbye();
         open = false;
         rest = null;
@@ -309,7 +309,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
                     if (encrypt(content) != HandshakeStatus.NEED_WRAP
                             && content.remaining() == before
                             && buffers.saidNothing()) {
-                        throw new SSLException("nothing can be written now");
+                        throw new SSLException("The TLS engine cannot write in its current state");
                     }
                 }
             }
@@ -361,7 +361,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
                 continue;
             }
         } catch (SSLException | OutOfMemoryError e) {
-            LOG.log(Level.DEBUG, "TLS with " + remote() + " did not end in order", e);
+            LOG.log(Level.DEBUG, beneath() + ": TLS with " + remote() + " did not shut down cleanly", e);
         }
     }
 

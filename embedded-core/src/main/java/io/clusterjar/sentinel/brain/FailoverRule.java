@@ -260,7 +260,7 @@ final class FailoverRule {
         try {
             roster.switchTo(master, next.hostname(), next.port());
         } catch (RefusedInstance e) {
-            assert !e.text().isEmpty() : "its name leads nowhere just now; it is tried again at the next look";
+            assert !e.text().isEmpty() : "the host name does not resolve; the next check retries";
         }
     }
 }

@@ -134,7 +134,7 @@ final class InfoRule {
                 events.note("+slave", roster.addReplica(master, host, port));
                 state.save();
             } catch (RefusedInstance e) {
-                assert !e.text().isEmpty() : "it may have a name that leads nowhere; it is tried again";
+                assert !e.text().isEmpty() : "the host name may not resolve; the next INFO retries";
             }
         }
     }

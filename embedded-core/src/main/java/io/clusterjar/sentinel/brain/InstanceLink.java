@@ -54,7 +54,7 @@ final class InstanceLink {
     void send(Instance instance, Consumer<RespValue> onReply, String... words) {
         Wire wire = commands;
         if (wire == null) {
-            throw new IllegalStateException("no connection to " + instance.name());
+            throw new IllegalStateException("Not connected to " + instance.name());
         }
         pendingCommands++;
         wire.send(

@@ -132,7 +132,7 @@ final class Roster {
             try {
                 events.note("+slave", addReplica(master, replica.hostname(), replica.port()));
             } catch (RefusedInstance e) {
-                assert !e.text().isEmpty() : "it is there already, or nowhere";
+                assert !e.text().isEmpty() : "the instance is a duplicate or does not resolve";
             }
         }
         state.trace.onMasterSwitched(master.name, InstanceAddress.text(next.ip(), next.port()), master.configEpoch);

@@ -16,7 +16,7 @@ public interface SentinelTrace {
     }
 
     /** It could not write down what it knows: if it dies now, it forgets that. */
-    default void onNotSaved() {}
+    default void onNotSaved(String logLine) {}
 
     /** It runs a script, or would: its path and arguments. */
     default void onScript(List<String> words) {}

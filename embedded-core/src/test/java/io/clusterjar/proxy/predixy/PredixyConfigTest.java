@@ -126,12 +126,12 @@ class PredixyConfigTest {
             quoteCharacter = '~',
             value = {
                 "Nmae x | predixy.conf:1: Nmae=x is unknown",
-                "Bind 7617 | predixy.conf:1: Bind=7617 names no place: 7617 is no host:port",
+                "Bind 7617 | predixy.conf:1: Bind=7617 is not a valid address: 7617 is not of the form host:port",
                 "ClientTimeout soon | predixy.conf:1: ClientTimeout=soon is not a number from 0 to 2147483647",
-                "MaxMemory much | predixy.conf:1: MaxMemory=much is no size, such as 100M or 2G",
-                "} | predixy.conf:1: a brace is closed that was not opened",
+                "MaxMemory much | predixy.conf:1: MaxMemory=much is not a size such as 100M or 2G",
+                "} | predixy.conf:1: a closing brace has no matching opening brace",
                 "Authority { | predixy.conf:1: the block Authority has no closing brace",
-                "LocalDC bj | predixy.conf: LocalDC=bj is none of DataCenter { .. }",
+                "LocalDC bj | predixy.conf: LocalDC=bj is not defined in DataCenter { .. }",
             })
     void shouldSayWhatIsWrongAndWhere(String line, String message) {
         assertThatIllegalArgumentException()
@@ -143,12 +143,12 @@ class PredixyConfigTest {
     void shouldWantOnePoolWithWhatItNeeds() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read("Name x\n"))
-                .withMessageStartingWith("predixy.conf: there are 0 server pools");
+                .withMessageStartingWith("predixy.conf: found 0 server pools");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read("StandaloneServerPool {\nGroup a {\n+ h:1\n}\nGroup b {\n+ h:2\n}\n}\n"))
-                .withMessageContaining("has several groups, so it wants Hash and Distribution");
+                .withMessageContaining("has several groups, so it requires Hash and Distribution");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> read("SentinelServerPool {\nGroup a {\n}\n}\n"))
-                .withMessageContaining("names no Sentinels");
+                .withMessageContaining("has no Sentinels");
     }
 }

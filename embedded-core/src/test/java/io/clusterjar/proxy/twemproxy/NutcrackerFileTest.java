@@ -82,10 +82,10 @@ class NutcrackerFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "h:1 | servers: h:1 has not the form \"hostname:port:weight [name]\"",
+                "h:1 | servers: h:1 is not of the form \"hostname:port:weight [name]\"",
                 "h:1:0 | weight of servers: h:1:0=0 is not a number from 1 to 2147483647",
                 "h:99999:1 | port of servers: h:99999:1=99999 is not a number from 1 to 65535",
-                "/tmp/redis:1 | servers: /tmp/redis:1 is a Unix socket; only host:port is reached here",
+                "/tmp/redis:1 | servers: /tmp/redis:1 is a Unix socket; only host:port is supported",
             })
     void shouldSayWhatIsWrongWithAServer(String server, String message) {
         assertThatIllegalArgumentException()
@@ -175,6 +175,6 @@ class NutcrackerFileTest {
                 .withMessageStartingWith("nutcracker.yml:2: invalid YAML: ");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NutcrackerFile.read("a:\n  listen: h:1\n  servers:\n  - h:1:1\n"))
-                .withMessage("nutcracker.yml: pool a: redis=false: only pools with \"redis: true\" are served here");
+                .withMessage("nutcracker.yml: pool a: redis=false: only pools with \"redis: true\" are supported");
     }
 }

@@ -135,12 +135,12 @@ class FilePlatformTest {
     void shouldStillExcludeOtherProcessesWhenASecondNodeOfThisJvmWasRefused() throws Exception {
         try (FileDisk disk = new FileDisk(directory)) {
             assertThatThrownBy(() -> new FileDisk(directory))
-                    .hasMessageEndingWith("another node of this JVM uses the directory");
+                    .hasMessageEndingWith("the directory is in use by another node in this JVM");
 
             Process other = OtherJvm.start(System.getProperty("java.home"), List.of(), Contender.class, disk.path());
 
             assertThat(new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .contains("another process uses the directory");
+                    .contains("the directory is in use by another process");
             assertThat(other.waitFor()).isZero();
         }
     }

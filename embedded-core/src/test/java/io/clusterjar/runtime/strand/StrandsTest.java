@@ -259,7 +259,7 @@ class StrandsTest {
 
         assertThat(told)
                 .singleElement(org.assertj.core.api.InstanceOfAssertFactories.STRING)
-                .startsWith("thread stranger is none of the simulation's")
+                .startsWith("Thread stranger is not part of the simulation")
                 .contains("run.thread(name, body)");
     }
 
@@ -271,9 +271,9 @@ class StrandsTest {
         Strand stuck = strands.start("stuck", () -> awaitForReal(never));
         assertThatThrownBy(() -> world.advance(Duration.ofSeconds(1)))
                 .isInstanceOf(StrandStuckException.class)
-                .hasMessageContaining("strand stuck has waited for")
+                .hasMessageContaining("Simulated thread stuck blocked for")
                 .hasMessageContaining("StrandsTest.awaitForReal")
-                .hasMessageContaining("strand other waits at io.clusterjar.runtime.strand.StrandsTest");
+                .hasMessageContaining("simulated thread other is waiting at io.clusterjar.runtime.strand.StrandsTest");
         assertThat(joined(stuck.thread())).isTrue();
     }
 
@@ -308,6 +308,6 @@ class StrandsTest {
         strands.start("rash", world::close);
         assertThatThrownBy(() -> world.advance(Duration.ofSeconds(1)))
                 .isInstanceOf(StrandFailedException.class)
-                .hasRootCauseMessage("a simulated world cannot be closed by a strand inside it");
+                .hasRootCauseMessage("Cannot close the deployment from a simulated thread");
     }
 }

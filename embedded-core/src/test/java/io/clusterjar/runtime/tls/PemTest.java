@@ -83,6 +83,6 @@ class PemTest {
     @ValueSource(strings = {"CERTIFICATE", "EC PARAMETERS"})
     void shouldSayThatThereIsNoKey(String label) throws Exception {
         Path file = file(label, new byte[] {5, 0});
-        assertThatThrownBy(() -> Pem.key(file, "")).hasMessageContaining("no private key");
+        assertThatThrownBy(() -> Pem.key(file, "")).hasMessageContaining("no readable private key");
     }
 }
