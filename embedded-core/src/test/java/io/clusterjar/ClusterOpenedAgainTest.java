@@ -216,14 +216,15 @@ class ClusterOpenedAgainTest {
                 List.of(builder(6, 0), builder(7, 0), builder(3, 0), builder(3, 2), builder(1, 5))) {
             assertThatThrownBy(() -> other.startStepped(1))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageStartingWith("directory=" + directory
-                            + " contains a cluster of 3 masters with 1 replica each, but the builder requests a cluster of ")
+                    .hasMessageStartingWith(
+                            "directory=" + directory
+                                    + " contains a cluster of 3 masters with 1 replica each, but the builder requests a cluster of ")
                     .hasMessageContaining(other.spec().masters() + " master")
                     .hasMessageEndingWith(". Configure the same topology or use another directory");
         }
         assertThatThrownBy(() -> EmbeddedRedis.builder().directory(directory).start())
                 .hasMessageContaining(
-                        "holds a cluster of 3 masters with 1 replica each, but a standalone master with 0");
+                        "contains a cluster of 3 masters with 1 replica each, but the builder requests a standalone master with 0");
         assertThat(Files.readString(nodes)).isEqualTo(before);
         assertThat(directory.resolve("node-7")).doesNotExist();
         try (EmbeddedCluster cluster = builder(3, 1).startStepped(1)) {
@@ -241,7 +242,7 @@ class ClusterOpenedAgainTest {
         assertThatThrownBy(() -> builder(3, 0).startStepped(1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(
-                        "directory=" + directory + " holds a cluster of 6 nodes, but a cluster of 3 masters");
+                        "directory=" + directory + " contains a cluster of 6 nodes, but the builder requests a cluster of 3 masters");
         try (EmbeddedCluster cluster = builder(3, 1).startStepped(1)) {
             assertThat(roles(cluster)).isEqualTo(before);
         }

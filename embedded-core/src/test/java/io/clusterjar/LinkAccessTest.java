@@ -80,7 +80,8 @@ class LinkAccessTest {
 
                 redis.reset();
 
-                assertThatThrownBy(() -> client.execute("EXEC")).hasMessageContaining("closed the connection during the transaction");
+                assertThatThrownBy(() -> client.execute("EXEC"))
+                        .hasMessageContaining("closed the connection during the transaction");
             }
         }
     }

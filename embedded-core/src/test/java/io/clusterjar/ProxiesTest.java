@@ -434,7 +434,8 @@ class ProxiesTest {
                     + "Group a {\n+ 10.0.0.1:6379\n}\nGroup b {\n+ 10.0.0.2:6379\n}\n}\n";
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> redis.proxy(Predixy.config(two).port(0)))
-                    .withMessage("the pool has 2 groups, but the deployment has 1 masters. Configure one master per group");
+                    .withMessage(
+                            "the pool has 2 groups, but the deployment has 1 masters. Configure one master per group");
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> Twemproxy.defaults().with("hash", "sha1"))
                     .withMessageContaining("hash=sha1 is not a valid hash");

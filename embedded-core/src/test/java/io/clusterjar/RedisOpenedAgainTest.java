@@ -185,12 +185,14 @@ class RedisOpenedAgainTest {
         }
         assertThatThrownBy(() -> builder(0).startStepped(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("directory=" + directory + " contains a standalone master with 1 replica, but the builder requests "
+                .hasMessage("directory=" + directory
+                        + " contains a standalone master with 1 replica, but the builder requests "
                         + "a standalone master with 0 replicas, which excludes the current master node-2. "
                         + "Configure the same topology or use another directory");
         assertThatThrownBy(() -> EmbeddedCluster.builder().directory(directory).start())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("contains a standalone master with 1 replica, but the builder requests a cluster of 3 masters");
+                .hasMessageContaining(
+                        "contains a standalone master with 1 replica, but the builder requests a cluster of 3 masters");
     }
 
     private Path file(String name) {

@@ -48,9 +48,9 @@ public final class WrittenReply {
             out.array(list.size());
             list.forEach(element -> write(out, element));
         } else {
-            throw new IllegalArgumentException(
-                    "reply=" + value + " has the unsupported type " + value.getClass().getName()
-                            + ". Use strings, byte[], numbers, booleans, null, lists, sets or maps");
+            throw new IllegalArgumentException("reply=" + value + " has the unsupported type "
+                    + value.getClass().getName()
+                    + ". Use strings, byte[], numbers, booleans, null, lists, sets or maps");
         }
     }
 }

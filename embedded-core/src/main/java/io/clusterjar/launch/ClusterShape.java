@@ -57,7 +57,8 @@ public record ClusterShape(int masters, int replicasPerMaster, boolean joined) i
         }
         List<RedisNode> nodes = running(present);
         if (nodes.isEmpty()) {
-            throw new IllegalStateException("Cannot add a node because no node of the cluster is running. Restart one first");
+            throw new IllegalStateException(
+                    "Cannot add a node because no node of the cluster is running. Restart one first");
         }
         Arrival.join(
                 newcomer.node().cluster(),

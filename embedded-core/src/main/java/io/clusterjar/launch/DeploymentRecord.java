@@ -72,6 +72,7 @@ public record DeploymentRecord(String directory, String title, List<Integer> pre
 
     /** That {@code wanted} cannot be made of {@code found}, which is in the directory. */
     IllegalArgumentException refusal(String found, String wanted) {
-        return new IllegalArgumentException("directory=" + directory + " contains " + found + ", but the builder requests " + wanted + ". Configure the same topology or use another directory");
+        return new IllegalArgumentException("directory=" + directory + " contains " + found
+                + ", but the builder requests " + wanted + ". Configure the same topology or use another directory");
     }
 }

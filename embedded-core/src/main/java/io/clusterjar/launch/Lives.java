@@ -1,6 +1,5 @@
 package io.clusterjar.launch;
 
-import io.clusterjar.time.Durations;
 import io.clusterjar.base.LazyLogger;
 import io.clusterjar.base.Warnings;
 import io.clusterjar.config.ServerConfig;
@@ -12,6 +11,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.requests.KilledInTurn;
 import io.clusterjar.runtime.NodeHost;
 import io.clusterjar.runtime.World;
+import io.clusterjar.time.Durations;
 import io.clusterjar.timeline.EventKind;
 import io.clusterjar.timeline.Recorder;
 import io.clusterjar.timeline.TimelineLane;
@@ -203,8 +203,8 @@ public final class Lives {
      */
     public void losePower(Member member) {
         if (!member.disk().isInMemory()) {
-            throw new IllegalStateException(
-                    "Cannot simulate a power loss on " + member.name() + " because it stores its files in a directory. Use in-memory storage");
+            throw new IllegalStateException("Cannot simulate a power loss on " + member.name()
+                    + " because it stores its files in a directory. Use in-memory storage");
         }
         world.atSafepoint(() -> {
             if (!member.isDown()) {
@@ -351,8 +351,8 @@ public final class Lives {
             return;
         }
         world.atSafepoint(member::resident); // says why, if the node is down
-        throw new IllegalStateException(
-                member.name() + (over ? " was killed before it replied" : " did not reply within " + Durations.format(PATIENCE)));
+        throw new IllegalStateException(member.name()
+                + (over ? " was killed before it replied" : " did not reply within " + Durations.format(PATIENCE)));
     }
 
     /**

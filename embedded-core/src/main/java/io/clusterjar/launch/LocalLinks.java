@@ -1,9 +1,9 @@
 package io.clusterjar.launch;
 
-import io.clusterjar.time.Durations;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.client.LocalStream;
 import io.clusterjar.protocol.RespValue;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -113,8 +113,8 @@ public final class LocalLinks implements AutoCloseable {
         if (link == null || !link.isOpen()) {
             if (introduction.isInTransaction()) {
                 introduction.forgetTransaction();
-                throw new IllegalStateException(
-                        member.name() + " closed the connection during the transaction. No queued command was executed");
+                throw new IllegalStateException(member.name()
+                        + " closed the connection during the transaction. No queued command was executed");
             }
             link = member.connectLocally(administrative);
             links.put(member, link);
@@ -203,8 +203,8 @@ public final class LocalLinks implements AutoCloseable {
                                 Duration.ZERO);
         if (reply[0] == null) {
             launcher.atSafepoint(member::resident); // says why, if the node is down
-            throw new IllegalStateException(
-                    member.name() + (came ? " closed the connection" : " did not reply within " + Durations.format(timeout)));
+            throw new IllegalStateException(member.name()
+                    + (came ? " closed the connection" : " did not reply within " + Durations.format(timeout)));
         }
         return reply[0];
     }

@@ -1,7 +1,7 @@
 package io.clusterjar.runtime;
 
-import io.clusterjar.time.Durations;
 import io.clusterjar.net.Address;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -224,7 +224,9 @@ public final class ClusterTime {
         List<Address> peers = new ArrayList<>();
         world.atSafepoint(() -> peers.addAll(world.peersOutside()));
         if (!peers.isEmpty()) {
-            throw new IllegalStateException("The clock cannot be " + what + " while an external node (connected from " + peers.get(0) + ") is in the cluster, because that node runs in real time." + " Reduce nodeTimeout for faster failovers");
+            throw new IllegalStateException("The clock cannot be " + what + " while an external node (connected from "
+                    + peers.get(0) + ") is in the cluster, because that node runs in real time."
+                    + " Reduce nodeTimeout for faster failovers");
         }
     }
 

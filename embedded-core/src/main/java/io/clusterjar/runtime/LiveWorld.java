@@ -42,7 +42,8 @@ public final class LiveWorld extends World {
     private final LiveWaits waits = new LiveWaits(this, observers);
     private final Errands errands;
     private final Safepoint safepoint = new Safepoint(loops);
-    private final String name; private final Heap heap;
+    private final String name;
+    private final Heap heap;
     private final CountDownLatch gone = new CountDownLatch(1);
 
     /**
@@ -62,7 +63,8 @@ public final class LiveWorld extends World {
         if (loopCount < 1 || loopCount > MAX_LOOPS) {
             throw new IllegalArgumentException("loopCount=" + loopCount + " must be between 1 and " + MAX_LOOPS);
         }
-        this.name = name; errands = new Errands("clusterjar-" + name + "-disk");
+        this.name = name;
+        errands = new Errands("clusterjar-" + name + "-disk");
         heap = new Heap(errands::add);
         try {
             for (int i = 0; i < loopCount; i++) {
@@ -81,7 +83,10 @@ public final class LiveWorld extends World {
         }
     }
 
-    @Override String name() { return name; }
+    @Override
+    String name() {
+        return name;
+    }
 
     private EventLoop newLoop(int index, Poller poller) {
         try {
@@ -225,8 +230,9 @@ public final class LiveWorld extends World {
     /** Refuses to wait for the nodes where they stand still for the caller. */
     private void requireOutside(String verb) {
         if (!mayWait()) {
-            throw new IllegalStateException(verb
-                    + ": cannot wait inside a condition or callback, because the nodes are suspended until it" + " returns. Wait on the test thread instead");
+            throw new IllegalStateException(
+                    verb + ": cannot wait inside a condition or callback, because the nodes are suspended until it"
+                            + " returns. Wait on the test thread instead");
         }
     }
 

@@ -55,7 +55,8 @@ public final class SteppedWorld extends World {
         if (world instanceof SteppedWorld stepped) {
             return stepped;
         }
-        throw new IllegalArgumentException("The deployment runs in real time. Start it with startStepped(seed) to simulate it");
+        throw new IllegalArgumentException(
+                "The deployment runs in real time. Start it with startStepped(seed) to simulate it");
     }
 
     /** Blocking code that waits in this world's time. */
@@ -217,7 +218,8 @@ public final class SteppedWorld extends World {
         }
         if (!strands.mayWait()) {
             throw new IllegalStateException(
-                    "Cannot wait inside a task, callback, condition or invariant, because virtual time does not" + " advance until it returns. Wait on a simulated thread: run.thread(name, body)");
+                    "Cannot wait inside a task, callback, condition or invariant, because virtual time does not"
+                            + " advance until it returns. Wait on a simulated thread: run.thread(name, body)");
         }
         strands.lookAgain();
         Passage passage = new Passage(
@@ -252,7 +254,9 @@ public final class SteppedWorld extends World {
             throw new WorldClosedException("The deployment is closed");
         }
         if (Thread.currentThread() != owner && strands.current() == null) {
-            throw new IllegalStateException("Thread " + Thread.currentThread().getName() + " is not part of the simulation. Call it from its owner thread " + owner.getName() + " or from a thread started with run.thread(name, body)");
+            throw new IllegalStateException("Thread " + Thread.currentThread().getName()
+                    + " is not part of the simulation. Call it from its owner thread " + owner.getName()
+                    + " or from a thread started with run.thread(name, body)");
         }
     }
 

@@ -105,7 +105,9 @@ public abstract class World implements AutoCloseable {
     }
 
     /** Returns the name of the deployment for log lines. */
-    String name() { return "simulation"; }
+    String name() {
+        return "simulation";
+    }
 
     /** A node outside has connected by the cluster bus. On a loop. */
     final void peerCame(Address from) {
@@ -113,7 +115,8 @@ public abstract class World implements AutoCloseable {
             warnedOfPeers = true;
             LOG.log(
                     Level.WARNING,
-                    name() + ": an external node connected from " + from + " while the cluster clock differs from" + " real time. The nodes may mark each other as FAIL");
+                    name() + ": an external node connected from " + from + " while the cluster clock differs from"
+                            + " real time. The nodes may mark each other as FAIL");
         }
     }
 

@@ -45,7 +45,6 @@ public final class SentinelServer implements Resident {
     /** The channel on which sentinels meet. */
     static final String HELLO_CHANNEL = "__sentinel__:hello";
 
-    
     private static final String FILE = "sentinel.conf";
     private static final int ID_LENGTH = 40;
     private static final int MIN_HZ = 10;

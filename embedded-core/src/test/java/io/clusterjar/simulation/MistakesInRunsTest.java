@@ -93,9 +93,8 @@ class MistakesInRunsTest {
 
     @Test
     void shouldSayWhatToDoWhenATaskLetsTimePass() {
-        String remedy =
-                "Cannot wait inside a task, callback, condition or invariant, because virtual time does not"
- + " advance until it returns. Wait on a simulated thread: run.thread(name, body)";
+        String remedy = "Cannot wait inside a task, callback, condition or invariant, because virtual time does not"
+                + " advance until it returns. Wait on a simulated thread: run.thread(name, body)";
 
         assertThat(violationInTask(run -> run.sleep(Duration.ofSeconds(1)))).contains(remedy);
         assertThat(violationInTask(run -> run.await(() -> false, Duration.ofSeconds(1))))

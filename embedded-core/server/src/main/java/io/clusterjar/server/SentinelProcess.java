@@ -64,12 +64,12 @@ final class SentinelProcess extends LoneServer {
             @Override
             public void onSentinelWarning(String type, String message) {
                 log.warning(type + " " + message);
-}
+            }
 
-@Override
-public void onNotSaved(String logLine) {
-log.warning(logLine);
-}
+            @Override
+            public void onNotSaved(String logLine) {
+                log.warning(logLine);
+            }
         };
         SentinelServer living;
         try {

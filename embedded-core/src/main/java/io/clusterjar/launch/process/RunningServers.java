@@ -87,7 +87,8 @@ public final class RunningServers extends Servers {
         if (fit < masters) {
             throw new NotAllowedException(
                     Reason.UNFIT,
-                    "The test needs masters=" + masters + " with replicas=" + replicas + ", but the external servers are " + groups);
+                    "The test needs masters=" + masters + " with replicas=" + replicas
+                            + ", but the external servers are " + groups);
         }
         List<Address> all = Stream.concat(
                         groups.stream().map(group -> group.get(0)),
@@ -134,14 +135,16 @@ public final class RunningServers extends Servers {
                 return cluster ? shards(server, text(talk, "CLUSTER", "NODES")) : List.of(family(server, talk));
             } catch (IOException e) {
                 if (String.valueOf(e.getMessage()).contains("without any password")) {
-                    throw new NotAllowedException(Reason.UNFIT, "The test needs a password, but " + server + " has none");
+                    throw new NotAllowedException(
+                            Reason.UNFIT, "The test needs a password, but " + server + " has none");
                 }
                 failure = new IOException(server + ": " + e.getMessage(), e);
             } finally {
                 talk.end();
             }
         }
-        throw new UncheckedIOException("Cannot connect to any of " + first + ". Last error: " + failure.getMessage(), failure);
+        throw new UncheckedIOException(
+                "Cannot connect to any of " + first + ". Last error: " + failure.getMessage(), failure);
     }
 
     private static String text(ServerTalk talk, String... words) {
@@ -211,7 +214,9 @@ public final class RunningServers extends Servers {
     void checkData(ServerTalk talk, Address server) {
         long keys = care == Care.REFUSE ? talk.certainReport().facts().keys() : 0;
         if (keys > 0) {
-            throw new NotAllowedException(Reason.KEYS, "The test needs an empty server, but " + server + " has " + keys + (keys == 1 ? " key" : " keys"));
+            throw new NotAllowedException(
+                    Reason.KEYS,
+                    "The test needs an empty server, but " + server + " has " + keys + (keys == 1 ? " key" : " keys"));
         }
     }
 

@@ -278,7 +278,8 @@ public final class TcpConnection implements Poller.Channel {
         } catch (OutOfMemoryError e) {
             poller.memory().await();
             fail();
-            Warnings.log(LOG, Level.WARNING, "", listener, ": out of memory reading a request; closed the connection", e);
+            Warnings.log(
+                    LOG, Level.WARNING, "", listener, ": out of memory reading a request; closed the connection", e);
         }
     }
 

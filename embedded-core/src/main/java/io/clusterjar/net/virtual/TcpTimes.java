@@ -30,8 +30,8 @@ public record TcpTimes(long firstNs, long longestNs, int retries, int orphanRetr
     /** Checks the ranges. */
     public TcpTimes {
         if (firstNs <= 0 || synNs <= 0 || longestNs < firstNs || longestNs < synNs) {
-            throw new IllegalArgumentException(
-                    "firstNs=" + firstNs + " synNs=" + synNs + " longestNs=" + longestNs + " must be positive and in ascending order");
+            throw new IllegalArgumentException("firstNs=" + firstNs + " synNs=" + synNs + " longestNs=" + longestNs
+                    + " must be positive and in ascending order");
         }
         if (retries < 0 || orphanRetries < 0 || synRetries < 0) {
             throw new IllegalArgumentException("retries=" + retries + " orphanRetries=" + orphanRetries + " synRetries="

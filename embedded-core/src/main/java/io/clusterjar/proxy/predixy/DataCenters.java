@@ -31,7 +31,8 @@ final class DataCenters {
     static @Nullable DataCenters of(String fileName, @Nullable ConfNode node, String local) {
         if (node == null) {
             if (!local.isEmpty()) {
-                throw new IllegalArgumentException(fileName + ": LocalDC=" + local + " is not defined in DataCenter { .. }");
+                throw new IllegalArgumentException(
+                        fileName + ": LocalDC=" + local + " is not defined in DataCenter { .. }");
             }
             return null;
         }
@@ -50,7 +51,8 @@ final class DataCenters {
         for (Center center : all.centers.values()) {
             for (String other : center.policy.keySet()) {
                 if (!all.centers.containsKey(other)) {
-                    throw node.refusal("has a ReadPolicy of " + center.name + " for " + other + ", which is not defined");
+                    throw node.refusal(
+                            "has a ReadPolicy of " + center.name + " for " + other + ", which is not defined");
                 }
             }
         }

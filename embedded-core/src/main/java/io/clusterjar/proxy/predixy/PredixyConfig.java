@@ -113,7 +113,9 @@ public final class PredixyConfig {
         String port = value.substring(colon + 1);
         if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > Address.MAX_PORT) {
             String why = value
-                    + (value.startsWith("/") ? " is a Unix socket; only host:port is supported" : " is not of the form host:port");
+                    + (value.startsWith("/")
+                            ? " is a Unix socket; only host:port is supported"
+                            : " is not of the form host:port");
             throw line == null ? new IllegalArgumentException(why) : line.refusal("is not a valid address: " + why);
         }
         return new Address(value.substring(0, colon), Integer.parseInt(port));
@@ -144,7 +146,9 @@ public final class PredixyConfig {
             if (i < groups.size()) {
                 replace(named, groups.get(i), moved);
             } else if (!named.isEmpty()) { // else it would go to where they are
-                throw new IllegalArgumentException("the pool has " + servers.groups.size() + " groups, but the deployment has " + groups.size() + " masters. Configure one master per group");
+                throw new IllegalArgumentException(
+                        "the pool has " + servers.groups.size() + " groups, but the deployment has " + groups.size()
+                                + " masters. Configure one master per group");
             }
         }
         return new PredixyConfig(fileName, lines, bind, moved);

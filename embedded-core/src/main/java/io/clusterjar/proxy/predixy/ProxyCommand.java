@@ -109,8 +109,8 @@ record ProxyCommand(String name, int least, int most, Access access, Keys keys, 
                         case "keyat2" -> keys = Keys.SECOND;
                         case "keyat3" -> keys = Keys.THIRD;
                         default ->
-                            throw line.refusal(
-                                    "has the unknown mode " + word + "; valid modes are read, write, admin, keyAt2, keyAt3");
+                            throw line.refusal("has the unknown mode " + word
+                                    + "; valid modes are read, write, admin, keyAt2, keyAt3");
                     }
                 }
             } else {

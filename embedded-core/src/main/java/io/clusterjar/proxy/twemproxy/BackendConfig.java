@@ -20,8 +20,7 @@ public record BackendConfig(Address address, int weight, String name) {
 
     static BackendConfig parse(String text) {
         if (text.startsWith("/")) {
-            throw new IllegalArgumentException(
-                    "servers: " + text + " is a Unix socket; only host:port is supported");
+            throw new IllegalArgumentException("servers: " + text + " is a Unix socket; only host:port is supported");
         }
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {

@@ -174,7 +174,8 @@ enum KeyHash {
         try {
             return MessageDigest.getInstance("MD5");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("MD5 is unavailable on this JVM, but twemproxy needs it to distribute keys", e);
+            throw new IllegalStateException(
+                    "MD5 is unavailable on this JVM, but twemproxy needs it to distribute keys", e);
         }
     }
 

@@ -79,7 +79,8 @@ public final class PortChooser {
                 Closing.close(channel);
             }
         }
-        throw new UncheckedIOException(new IOException("No free pair of client port and cluster bus port on " + at.host()));
+        throw new UncheckedIOException(
+                new IOException("No free pair of client port and cluster bus port on " + at.host()));
     }
 
     /**

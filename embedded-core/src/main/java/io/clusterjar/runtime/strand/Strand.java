@@ -1,7 +1,7 @@
 package io.clusterjar.runtime.strand;
 
-import io.clusterjar.time.Durations;
 import io.clusterjar.net.virtual.Lane;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -145,7 +145,8 @@ public final class Strand {
                 standStill();
             }
             if (refusals > MOST_REFUSALS) {
-                throw new IllegalStateException("Simulated thread " + name + " ignored " + MOST_REFUSALS + " requests to stop. Do not catch Error or Throwable in a loop");
+                throw new IllegalStateException("Simulated thread " + name + " ignored " + MOST_REFUSALS
+                        + " requests to stop. Do not catch Error or Throwable in a loop");
             }
             throw new StrandEnded();
         }
@@ -215,11 +216,14 @@ public final class Strand {
                 waitedMs += LOOK_MS;
             }
             if (waitedMs >= owner.patience().waitingMs()) {
-                giveUp("Simulated thread " + name + " blocked for " + Durations.formatMs(waitedMs) + " of real time, which stops virtual time. Wait only for replies or on the run's clock," + " not for Thread.sleep, a future, a queue or a lock that another simulated thread holds");
+                giveUp("Simulated thread " + name + " blocked for " + Durations.formatMs(waitedMs)
+                        + " of real time, which stops virtual time. Wait only for replies or on the run's clock,"
+                        + " not for Thread.sleep, a future, a queue or a lock that another simulated thread holds");
                 return;
             }
             if (busyMs >= owner.patience().busyMs()) {
-                giveUp("Simulated thread " + name + " ran for " + Durations.formatMs(busyMs) + " of real time without waiting in virtual time");
+                giveUp("Simulated thread " + name + " ran for " + Durations.formatMs(busyMs)
+                        + " of real time without waiting in virtual time");
                 return;
             }
         }

@@ -1,7 +1,7 @@
 package io.clusterjar.runtime.strand;
 
-import io.clusterjar.time.Durations;
 import io.clusterjar.net.virtual.Lane;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -36,7 +36,8 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
                 reading(files.certificate(), () -> Pem.certificates(Path.of(files.certificate())));
         PrivateKey key = reading(files.key(), () -> Pem.key(Path.of(files.key()), files.password()));
         if (!areOfEachOther(chain.get(0).getPublicKey(), key)) {
-            throw new KeyManagementException("Private key " + files.key() + " does not match the certificate " + files.certificate());
+            throw new KeyManagementException(
+                    "Private key " + files.key() + " does not match the certificate " + files.certificate());
         }
         return new Credentials(key, chain);
     }

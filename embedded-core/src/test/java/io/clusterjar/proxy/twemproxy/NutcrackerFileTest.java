@@ -63,8 +63,8 @@ class NutcrackerFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "hash: sha1 | hash=sha1 is not a valid hash; there are one_at_a_time, md5",
-                "distribution: round | distribution=round is not a valid distribution; there are ketama, modula, random",
+                "hash: sha1 | hash=sha1 is not a valid hash; valid values are one_at_a_time, md5",
+                "distribution: round | distribution=round is not a valid distribution; valid values are ketama, modula, random",
                 "hash_tag: '{' | hash_tag={ is not a valid hash tag string with two characters",
                 "timeout: soon | timeout=soon is not a number from 0 to 2147483647",
                 "server_connections: 0 | server_connections=0 is not a number from 1 to 2147483647",
