@@ -241,8 +241,8 @@ class ClusterOpenedAgainTest {
         Files.delete(directory.resolve("deployment.conf"));
         assertThatThrownBy(() -> builder(3, 0).startStepped(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith(
-                        "directory=" + directory + " contains a cluster of 6 nodes, but the builder requests a cluster of 3 masters");
+                .hasMessageStartingWith("directory=" + directory
+                        + " contains a cluster of 6 nodes, but the builder requests a cluster of 3 masters");
         try (EmbeddedCluster cluster = builder(3, 1).startStepped(1)) {
             assertThat(roles(cluster)).isEqualTo(before);
         }

@@ -212,7 +212,7 @@ final class Directives {
             String shown = "=" + readable(value) + ": "; // the line says that, too, which is printed above it
             int end = reason.indexOf(shown);
             throw new IllegalArgumentException(
-                    reason.startsWith("no parameter ")
+                    reason.startsWith("Unknown parameter ")
                             ? BAD_DIRECTIVE + ": " + reason
                             : end < 0 ? reason : reason.substring(end + shown.length()),
                     e);
