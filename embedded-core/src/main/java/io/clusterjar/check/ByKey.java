@@ -10,13 +10,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Looks at each key of a history by itself. */
+/** Helpers for checking each key of a history independently. */
 final class ByKey {
     private ByKey() {}
 
     /**
-     * The operations of a history, each {@code GET} by what it reads: a client that asks for a counter asks as for a
-     * register. A counter is a key that may have been incremented, and that nobody can have set.
+     * Returns the operations, with READ changed to COUNT for keys that may have been incremented and were never set.
      */
     static List<Operation> told(History history) {
         List<Operation> operations = history.operations();
@@ -32,7 +31,7 @@ final class ByKey {
                 .toList();
     }
 
-    /** Keys that may have been set as well as incremented, and whose value somebody was told by {@code GET}. */
+    /** Returns the keys that were read and may have been both set and incremented. */
     static Set<String> setAndIncremented(List<Operation> operations) {
         Set<String> keys = keysOf(operations, Kind.INCREMENT);
         if (!keys.isEmpty()) {
@@ -44,7 +43,7 @@ final class ByKey {
         return keys;
     }
 
-    /** Keys that an operation of this kind was for which was not refused. */
+    /** Returns the keys with an operation of this kind that was not rejected. */
     private static Set<String> keysOf(List<Operation> operations, Kind kind) {
         Set<String> keys = new LinkedHashSet<>();
         for (Operation operation : operations) {
@@ -56,11 +55,10 @@ final class ByKey {
     }
 
     /**
-     * Checks each key by itself: the first verdict that is a violation, else the first that is unknown, else a pass.
-     * Operations that did nothing and told nothing are left out.
+     * Checks each key and returns the first violation, otherwise the first unknown verdict, otherwise a pass.
+     * Operations with neither an effect nor a result are skipped.
      *
-     * @param knows the kinds that {@code check} gets; where a key seems wrong that was changed by others as well, it
-     *     may be right
+     * @param knows the kinds passed to {@code check}; a violation becomes unknown if another kind modified the key
      */
     static Verdict worst(List<Operation> all, Predicate<Kind> knows, Function<List<Operation>, Verdict> check) {
         Map<String, List<Operation>> keys = new LinkedHashMap<>();
@@ -80,7 +78,7 @@ final class ByKey {
             Operation other = strange.get(operations.get(0).key());
             if (verdict.isViolation() && other != null) {
                 verdict = Verdict.unknown(
-                        "the key may be right, for it was also changed by what this checker does not know:\n  "
+                        "the key was also modified by an operation that this checker does not support:\n  "
                                 + other);
             }
             if (verdict.isViolation()) {

@@ -1,16 +1,27 @@
 package io.clusterjar.check;
 
 /**
- * Says whether a correct store could have answered as a history tells. A checker has no state; any thread may use it.
+ * A consistency check that decides whether a correct store could have produced a {@link History}. The built-in checkers
+ * are stateless and thread-safe.
  *
  * @since 0.1.0
  */
 @FunctionalInterface
 public interface Checker {
-    /** The verdict on a history. Operations of kinds that the checker does not know are left out of it. */
+    /**
+     * Checks a history. Operations of unsupported kinds are ignored.
+     *
+     * @param history the history to check
+     * @return the verdict
+     */
     Verdict check(History history);
 
-    /** Both checkers: the first verdict that is a violation, else the first that is not a pass. */
+    /**
+     * Combines this checker with another.
+     *
+     * @param other the checker to run unless this one reports a violation
+     * @return a checker that returns the first violation, otherwise the first unknown verdict, otherwise a pass
+     */
     default Checker and(Checker other) {
         return history -> {
             Verdict first = check(history);

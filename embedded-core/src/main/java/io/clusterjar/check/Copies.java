@@ -6,20 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What must hold of replicas and their data. */
+/** Replication invariants. */
 final class Copies {
-    /** Data are compared once in so long for each replica, in milliseconds of cluster time. */
+    /** Minimum cluster time between data comparisons for one replica. */
     private static final long COMPARE_PERIOD_MS = 1_000;
 
-    /** The same where nothing but data has changed: it costs as much as there are data. */
+    /** Longer period for samples, because a comparison reads all data. */
     private static final long COMPARE_DATA_PERIOD_MS = 10_000;
 
     private Copies() {}
 
-    /**
-     * A replica in sync is never ahead of its master in their common history, and where it is as far it holds the same
-     * data.
-     */
+    /** See {@link Invariants#replicaIsAPrefix}. */
     static final class Prefix implements Invariant.Watch {
         static final String NAME = "replica-is-a-prefix";
 
@@ -67,7 +64,7 @@ final class Copies {
             if (has > most) {
                 throw new InvariantViolation(
                         NAME,
-                        replica.name() + " is at offset " + has + " of the history of its master " + master.name()
+                        replica.name() + " is at offset " + has + ", ahead of its master " + master.name()
                                 + ", which is at " + most);
             }
             Long last = comparedMs.get(replica.name());
@@ -81,13 +78,13 @@ final class Copies {
                     throw new InvariantViolation(
                             NAME,
                             replica.name() + " and its master " + master.name() + " are both at offset " + has
-                                    + ", but hold other data");
+                                    + ", but their data differs");
                 }
             }
         }
     }
 
-    /** A replica removes no key because its time has come: its master says so. */
+    /** See {@link Invariants#replicaExpiresNothing}. */
     static final class NoExpiry implements Invariant.Watch {
         static final String NAME = "replica-expires-nothing";
 
@@ -111,7 +108,7 @@ final class Copies {
                 if (before != null && before.replica() && now.replica() && now.expired() > before.expired()) {
                     throw new InvariantViolation(
                             NAME,
-                            living.name() + ", a replica, removed " + (now.expired() - before.expired())
+                            living.name() + ", a replica, expired " + (now.expired() - before.expired())
                                     + " keys by itself");
                 }
                 next.put(node, now);
@@ -130,9 +127,7 @@ final class Copies {
         }
     }
 
-    /**
-     * At the end of a turn all that was written has left for the replicas: no client hears of a write before they do.
-     */
+    /** See {@link Invariants#replicasAreFedFirst}. */
     static final class Fed implements Invariant.Watch {
         static final String NAME = "replicas-are-fed-first";
 
@@ -146,11 +141,11 @@ final class Copies {
         public void onChange() {
             for (Living living : Living.of(scene)) {
                 int unfed = living.node().inside().unfedBytes();
-                if (unfed > 0 && living.runs()) { // one that stands still has not ended its turn
+                if (unfed > 0 && living.runs()) { // a paused node has not finished its iteration
                     throw new InvariantViolation(
                             NAME,
-                            living.name() + " has ended its turn with " + unfed
-                                    + " bytes that its replicas have not been sent");
+                            living.name() + " ended an event-loop iteration with " + unfed
+                                    + " bytes not yet sent to its replicas");
                 }
             }
         }

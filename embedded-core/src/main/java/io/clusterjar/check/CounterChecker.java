@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Whether every value of a counter that somebody was told lies between what is certain and what is possible: at least
- * all that was acknowledged before the question, at most all that was asked for before the answer. Weaker than
- * linearizability, but in {@code O(n log n)}, and its explanation is a number. It knows increments alone: of a counter
- * that seems wrong and was also set or deleted it says {@link Verdict.Answer#UNKNOWN}.
+ * A checker for the bounds of counter values. Each value read must include all increments acknowledged before the read
+ * began, and at most those invoked before it returned.
+ *
+ * <p>This is weaker than linearizability, but runs in {@code O(n log n)} and reports the size of the error. If a
+ * counter is out of bounds but was also set or deleted, the verdict is {@link Verdict.Answer#UNKNOWN}.
  *
  * @since 0.1.0
  */
 public final class CounterChecker implements Checker {
-    /** A checker. */
+    /** Creates a checker. */
     public CounterChecker() {}
 
     @Override
@@ -27,7 +28,7 @@ public final class CounterChecker implements Checker {
         return argument == null ? 1 : Long.parseLong(argument);
     }
 
-    /** Amounts in the order of time, summed up. */
+    /** Prefix sums of increments in time order. */
     private record Sums(long[] times, long[] sums) {
         static Sums of(List<Operation> operations, Predicate<Operation> which, boolean byReturn) {
             List<Operation> chosen = operations.stream().filter(which).toList();
@@ -47,7 +48,7 @@ public final class CounterChecker implements Checker {
             return new Sums(times, sums);
         }
 
-        /** The sum of all before {@code time}, and of those at it when {@code inclusive}. */
+        /** Returns the sum of the increments before {@code time}, or up to and including it. */
         long until(long time, boolean inclusive) {
             int place = Arrays.binarySearch(times, time);
             int count = place < 0 ? -place - 1 : place;
@@ -81,15 +82,15 @@ public final class CounterChecker implements Checker {
             long value = text == null ? 0 : Long.parseLong(text);
             long least = certainUp.until(read.invokedNs(), false) + possibleDown.until(read.returnedNs(), true);
             long most = possibleUp.until(read.returnedNs(), true) + certainDown.until(read.invokedNs(), false);
-            if (read.kind() == Kind.INCREMENT) { // its own amount is in it for certain
+            if (read.kind() == Kind.INCREMENT) { // The result always includes the operation's own increment.
                 long own = amount(read);
                 least += Math.max(own, 0);
                 most += Math.min(own, 0);
             }
             if (value < least || value > most) {
                 String wrong = value < least
-                        ? "lost " + (least - value) + " of what was acknowledged"
-                        : "counted " + (value - most) + " more than anybody asked for";
+                        ? "lost " + (least - value) + " in acknowledged increments"
+                        : "counted " + (value - most) + " more than was requested";
                 return Verdict.violation(
                         "counter " + read.key() + " " + wrong + ": " + value + " is not within " + least + " to " + most
                                 + ":",

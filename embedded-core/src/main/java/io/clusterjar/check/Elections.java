@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold of votes and elections. */
+/** Cluster election invariants. */
 final class Elections {
-    /** How long after its last step a manual failover may still ask for votes out of turn. */
+    /** How long after its last step a manual failover may request votes regardless of rank. */
     static final long MANUAL_FAILOVER_MS = 10_000;
 
     private Elections() {}
 
-    /** An invariant whose watch is made from the scene. */
+    /** An invariant defined by a name and a watch factory. */
     record Simple(String name, Function<Scene, Invariant.Watch> watch) implements Invariant {
         @Override
         public Watch begin(Scene scene) {
@@ -31,7 +31,7 @@ final class Elections {
 
     private record Ballot(String node, long epoch) {}
 
-    /** One vote for each voter and epoch, and none is forgotten by a restart. Voters are known by their ids. */
+    /** See {@link Invariants#oneVotePerEpoch}. Voters are identified by node ID. */
     static final class OneVote implements Invariant.Watch, ClusterListener {
         static final String NAME = "one-vote-per-epoch";
 
@@ -72,17 +72,17 @@ final class Elections {
                 if (voted != null && known < voted) {
                     throw new InvariantViolation(
                             NAME,
-                            living.name() + " forgot that it voted in epoch " + voted + "; it knows of epoch " + known);
+                            living.name() + " lost its vote of epoch " + voted + "; its lastVoteEpoch is " + known);
                 }
             }
         }
     }
 
     /**
-     * One elected node for each epoch. Redis leaves two gaps, which are allowed. For a while both a replaced master and
-     * its successor vote, so that there are more voters than shards, and candidates of different masters may both find
-     * a majority in one epoch; each claims other slots, and the collision of epochs is resolved afterwards. And a
-     * winner that is replaced at once, by a master that it holds for failed, counts its old votes again.
+     * Checks for one winner per epoch, with two exceptions that Redis also has. While a replaced master and its
+     * successor both vote, candidates of different masters can both win; they claim different slots, and the epoch
+     * collision is resolved later. Also, a winner that is immediately replaced by a master that it has marked as FAIL
+     * counts its old votes again.
      */
     static final class OneWinner implements Invariant.Watch, ClusterListener {
         static final String NAME = "one-winner-per-epoch";
@@ -122,9 +122,8 @@ final class Elections {
     }
 
     /**
-     * Whoever is elected has the votes of a majority of the masters that own slots, given in that epoch. Redis leaves a
-     * gap here, too, which is allowed: a candidate sets its count to zero when it decides to stand and takes its new
-     * epoch half a second later, when it asks; votes of its former election that come in between count in the new one.
+     * Checks that a winner has a majority. Votes from its previous election also count, as in Redis: a candidate resets
+     * its count half a second before it takes a new epoch, and late votes can arrive in between.
      */
     static final class Majority implements Invariant.Watch, ClusterListener {
         static final String NAME = "majority-elects";
@@ -145,7 +144,7 @@ final class Elections {
             }
             if (!living.node().isMaster() || living.node().ownSlots().isEmpty()) {
                 throw new InvariantViolation(
-                        NAME, voter + " voted in epoch " + epoch + ", but is no master that owns slots");
+                        NAME, voter + " voted in epoch " + epoch + ", but is not a master that owns slots");
             }
             voters.computeIfAbsent(new Ballot(candidateId, epoch), key -> new LinkedHashSet<>())
                     .add(living.node().id());
@@ -163,12 +162,12 @@ final class Elections {
             if (Math.min(given, votes) < needed) {
                 throw new InvariantViolation(
                         NAME,
-                        node + " is elected in epoch " + epoch + " with " + votes + " votes counted and " + given
-                                + " given; " + owners + " masters own slots, so it takes " + needed);
+                        node + " was elected in epoch " + epoch + " with " + votes + " votes counted and " + given
+                                + " given; " + owners + " masters own slots, so the majority is " + needed);
             }
         }
 
-        /** Votes for a candidate in an epoch, and in the last one before in which it got any. */
+        /** Counts a candidate's votes in an epoch and in the last earlier epoch in which it got any. */
         private int given(String candidateId, long epoch) {
             long former = -1;
             for (Ballot ballot : voters.keySet()) {
@@ -182,9 +181,7 @@ final class Elections {
         }
     }
 
-    /**
-     * A replica lets siblings go first that it knows to have more data. Failovers that an operator orders are aside.
-     */
+    /** See {@link Invariants#freshestStandsFirst}. Manual failovers are exempt. */
     static final class Rank implements Invariant.Watch, ClusterListener {
         static final String NAME = "freshest-stands-first";
 
@@ -214,10 +211,10 @@ final class Elections {
             if (inside.siblingsAhead() > rank) {
                 throw new InvariantViolation(
                         NAME,
-                        node + " stands for election in epoch " + epoch + " at offset "
-                                + candidate.node().offset() + " with rank " + rank + ", but knows "
+                        node + " started an election in epoch " + epoch + " at offset "
+                                + candidate.node().offset() + " with rank " + rank + ", but knows of "
                                 + inside.siblingsAhead()
-                                + " siblings that have more");
+                                + " replicas with a higher offset");
             }
         }
     }

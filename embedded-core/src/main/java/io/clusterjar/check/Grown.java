@@ -10,14 +10,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets and lists as states of a {@link Model}. A search keeps a state for each of its steps, so each is the one before
- * it and what was added, which takes little room, however many elements there are. A list takes no time either; a set
- * looks at all its members. Immutable.
+ * Immutable sets and lists for {@link Model} states. The search keeps one state per step, so each state shares its
+ * predecessor and stores only the added element. Appending to a list takes constant time; adding to a set, linear time.
  */
 final class Grown {
     private Grown() {}
 
-    /** What was added last, and all that was there before; null is nothing. */
+    /** The last element and its predecessors; null is the empty chain. */
     private static final class Chain {
         final @Nullable Chain before;
         final String last;
@@ -42,7 +41,7 @@ final class Grown {
         }
     }
 
-    /** A set in the order in which it grew. */
+    /** A set in insertion order. */
     static final class Members extends AbstractSet<String> {
         static final Members NONE = new Members(null, 0);
 
@@ -78,7 +77,7 @@ final class Grown {
             return Chain.sizeOf(chain);
         }
 
-        /** What both grew from is not looked at. */
+        /** Skips the shared prefix. */
         @Override
         public boolean equals(@Nullable Object other) {
             if (!(other instanceof Members that)) {
@@ -103,7 +102,7 @@ final class Grown {
         }
     }
 
-    /** A list that is appended to. */
+    /** An append-only list. */
     static final class Elements extends AbstractList<String> {
         static final Elements NONE = new Elements(null, 1);
 
@@ -134,7 +133,7 @@ final class Grown {
             return Chain.sizeOf(chain);
         }
 
-        /** What both grew from is not looked at. */
+        /** Skips the shared prefix. */
         @Override
         public boolean equals(@Nullable Object other) {
             if (!(other instanceof Elements that)) {

@@ -7,8 +7,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients asked a store for and what they were told, in the order in which they asked. Any thread may record and
- * read.
+ * A record of client operations and their results, in invocation order. This class is thread-safe.
  *
  * <pre>{@code
  * History history = new History(System::nanoTime);
@@ -17,16 +16,15 @@ import org.jspecify.annotations.Nullable;
  *     jedis.set("cart:1", "7");
  *     write.ok();
  * } catch (JedisException e) {
- *     write.unknown(); // also when it was refused: Jedis may have asked before, and lost the answer
+ *     write.unknown(); // even after an error reply: an earlier attempt may have succeeded
  * }
  * new RegisterChecker().check(history).orThrow();
  * }</pre>
  *
- * <p>{@link Pending#fail} is for clients that do not ask again by themselves.
+ * <p>Use {@link Pending#fail} only with clients that do not retry automatically.
  *
- * <p>Every event gets a time of its own: one that would be that of the event before is moved on by a nanosecond. So
- * what happened in one order here stays in that order, even where a clock stands still between two events, as virtual
- * time does.
+ * <p>Timestamps increase strictly: an event that would share the previous timestamp is recorded one nanosecond later.
+ * This preserves the order of events when the clock does not advance between them, as in virtual time.
  *
  * @since 0.1.0
  */
@@ -37,30 +35,40 @@ public final class History {
     private long lastNs = Long.MIN_VALUE;
 
     /**
-     * Empty, and for operations whose times are known: {@link #add}. Events that are recorded as they happen are merely
-     * put in order.
+     * Creates an empty history without a clock. Recorded events get consecutive timestamps; {@link #add} accepts
+     * operations with their own.
      */
     public History() {
         this(() -> 0);
     }
 
     /**
-     * Empty.
+     * Creates an empty history.
      *
-     * @param clockNs the clock that events are stamped by, in nanoseconds: {@code System::nanoTime} in a live test
+     * @param clockNs the source of timestamps in nanoseconds, such as {@code System::nanoTime}
      */
     public History(LongSupplier clockNs) {
         Objects.requireNonNull(clockNs, "clockNs");
         this.clockNs = clockNs;
     }
 
-    /** Of operations whose times are known. */
+    /**
+     * Creates a history from existing operations.
+     *
+     * @param operations the operations, with their timestamps
+     * @return a new history
+     */
     public static History of(Operation... operations) {
         Objects.requireNonNull(operations, "operations");
         return of(List.of(operations));
     }
 
-    /** Of operations whose times are known. */
+    /**
+     * Creates a history from existing operations.
+     *
+     * @param operations the operations, with their timestamps
+     * @return a new history
+     */
     public static History of(List<Operation> operations) {
         Objects.requireNonNull(operations, "operations");
         History history = new History();
@@ -74,7 +82,11 @@ public final class History {
         return lastNs;
     }
 
-    /** Adds an operation whose times are known. */
+    /**
+     * Appends an existing operation.
+     *
+     * @param operation the operation, with its timestamps
+     */
     public void add(Operation operation) {
         Objects.requireNonNull(operation, "operation");
         synchronized (lock) {
@@ -82,7 +94,15 @@ public final class History {
         }
     }
 
-    /** Records that a client asks now. Until it is told what came of it, its outcome is unknown. */
+    /**
+     * Records the start of an operation. Its outcome is unknown until it is completed.
+     *
+     * @param client the client's name
+     * @param kind the kind of operation
+     * @param key the key
+     * @param argument the value to write, add or append; null for a read
+     * @return the handle that completes the operation
+     */
     public Pending invoke(String client, Kind kind, String key, @Nullable String argument) {
         Objects.requireNonNull(client, "client");
         Objects.requireNonNull(key, "key");
@@ -94,23 +114,26 @@ public final class History {
         }
     }
 
-    /** How many operations there are. */
+    /** {@return the number of operations} */
     public int size() {
         synchronized (lock) {
             return operations.size();
         }
     }
 
-    /**
-     * All operations, in the order in which they were asked or added; those that are under way have an unknown outcome.
-     */
+    /** {@return a snapshot of all operations in recording order} Pending operations have an unknown outcome. */
     public List<Operation> operations() {
         synchronized (lock) {
             return List.copyOf(operations);
         }
     }
 
-    /** The operations of the kinds named, in a history of their own. */
+    /**
+     * Filters this history by kind.
+     *
+     * @param kinds the kinds to keep
+     * @return a new history
+     */
     public History only(Kind... kinds) {
         Objects.requireNonNull(kinds, "kinds");
         List<Kind> wanted = List.of(kinds);
@@ -119,7 +142,7 @@ public final class History {
                 .toList());
     }
 
-    /** A line for each operation. */
+    /** Returns one line per operation. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
@@ -129,7 +152,7 @@ public final class History {
         return text.toString();
     }
 
-    /** An operation that is under way. It ends once; a second end is refused. */
+    /** An operation in progress. Completing it a second time throws {@link IllegalStateException}. */
     public final class Pending {
         private final int index;
         private final Operation begun;
@@ -140,32 +163,45 @@ public final class History {
             this.begun = begun;
         }
 
-        /** It was done. */
+        /** Records success without a result. */
         public void ok() {
             end(Outcome.OK, List.of(), null);
         }
 
-        /** It was done, and returned a value; null for none. */
+        /**
+         * Records success with a single result.
+         *
+         * @param value the result, or null for a nil reply
+         */
         public void ok(@Nullable String value) {
             end(Outcome.OK, value == null ? List.of() : List.of(value), null);
         }
 
-        /** It was done, and returned elements. */
+        /**
+         * Records success with a collection as the result.
+         *
+         * @param elements the returned elements
+         */
         public void ok(List<String> elements) {
             end(Outcome.OK, List.copyOf(elements), null);
         }
 
-        /** It was done, by a node that is known. */
+        /**
+         * Records success and the node that acknowledged the write.
+         *
+         * @param value the result, or null if there is none
+         * @param receipt the acknowledging node and its replication offset
+         */
         public void ok(@Nullable String value, Receipt receipt) {
             end(Outcome.OK, value == null ? List.of() : List.of(value), receipt);
         }
 
-        /** It was refused, and certainly not done. */
+        /** Records that the operation was rejected and definitely had no effect. */
         public void fail() {
             end(Outcome.FAIL, List.of(), null);
         }
 
-        /** Nobody knows whether it was done. */
+        /** Records that the operation may or may not have taken effect, as after a timeout. */
         public void unknown() {
             end(Outcome.UNKNOWN, List.of(), null);
         }
@@ -173,7 +209,7 @@ public final class History {
         private void end(Outcome outcome, List<String> result, @Nullable Receipt receipt) {
             synchronized (lock) {
                 if (ended) {
-                    throw new IllegalStateException("has ended before: " + operations.get(index));
+                    throw new IllegalStateException("The operation is already complete: " + operations.get(index));
                 }
                 ended = true;
                 operations.set(

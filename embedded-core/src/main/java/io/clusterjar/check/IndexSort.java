@@ -1,6 +1,6 @@
 package io.clusterjar.check;
 
-/** Sorts indices by numbers that belong to them, stable, without boxes. What is in order already costs one pass. */
+/** A stable sort of indices by {@code long} keys, without boxing. Sorted input takes one pass. */
 final class IndexSort {
     private IndexSort() {}
 

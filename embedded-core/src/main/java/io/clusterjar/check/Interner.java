@@ -2,7 +2,7 @@ package io.clusterjar.check;
 
 import java.util.Arrays;
 
-/** Gives each pair of a group and a text a number, from 0 in the order of first sight: a table without boxes. */
+/** Numbers pairs of a group and a string consecutively from 0, without boxing. */
 final class Interner {
     private static final int FIRST_CAPACITY = 1 << 10;
     private static final int ABSENT = -1;

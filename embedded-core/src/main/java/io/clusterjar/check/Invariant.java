@@ -1,38 +1,45 @@
 package io.clusterjar.check;
 
 /**
- * Something that holds at any moment of every run. The invariant itself has no state; each run gets a {@link Watch} of
- * its own.
+ * A property that must hold throughout every simulation run. An invariant is stateless and creates one {@link Watch}
+ * per run. {@link Invariants} has the built-in ones.
  *
  * @since 0.1.0
  */
 public interface Invariant {
-    /** A short name in lower case with hyphens, which failures and the shrinking of plans know it by. */
+    /**
+     * {@return a short, lower-case, hyphenated name} Failure reports and plan shrinking identify the invariant by it.
+     */
     String name();
 
-    /** Begins to watch a run, before its workload and its faults begin. */
+    /**
+     * Starts checking a run. Called before the workload and the faults start.
+     *
+     * @param scene the run to observe
+     * @return the watch for this run
+     */
     Watch begin(Scene scene);
 
     /**
-     * Watches one run. Whatever it finds it throws as an {@link InvariantViolation}, or as an {@code AssertionError};
-     * the run ends there.
+     * The checks of one invariant in one run. A watch reports a violation by throwing {@link InvariantViolation} or
+     * {@link AssertionError}, which ends the run. Nodes do not run during a call.
      */
     interface Watch {
         /**
-         * Called after each turn in which the state of some node as a member of the cluster may have changed: its role,
-         * an epoch, a slot, a vote, a flag, or its life. Nodes stand still. Not called for commands and for bytes of
-         * replication.
+         * Called after each event-loop iteration that may have changed a node's role, epochs, slots, votes, flags or
+         * lifecycle state. Ordinary commands and replication traffic do not trigger it.
          */
         default void onChange() {}
 
         /**
-         * Called after a turn in which some node did something, about ten times a second of cluster time, whatever it
-         * did: for what must hold of data and streams, which change too often to be looked at each time. Nodes stand
-         * still.
+         * Called about ten times per second of cluster time, after an iteration in which a node was active. Use it for
+         * data and replication streams, which change too often to check at every change.
          */
         default void onSample() {}
 
-        /** Called once at the end: faults are healed, every node runs, and the cluster has converged. */
+        /**
+         * Called once at the end of the run, when all faults are healed, all nodes run and the cluster has converged.
+         */
         default void atEnd() {}
     }
 }

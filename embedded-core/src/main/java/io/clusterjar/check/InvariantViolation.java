@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that must hold does not.
+ * Thrown when an {@link Invariant} does not hold.
  *
  * @since 0.1.0
  */
@@ -13,12 +13,23 @@ public final class InvariantViolation extends RuntimeException {
 
     private final String invariant;
 
-    /** The invariant of this name is broken in the way that the message tells. */
+    /**
+     * Creates a violation.
+     *
+     * @param invariant the name of the invariant
+     * @param message a description of the violation
+     */
     public InvariantViolation(String invariant, String message) {
         this(invariant, message, null);
     }
 
-    /** As above; something else was the cause. */
+    /**
+     * Creates a violation with a cause.
+     *
+     * @param invariant the name of the invariant
+     * @param message a description of the violation
+     * @param cause the cause, or null
+     */
     public InvariantViolation(String invariant, String message, @Nullable Throwable cause) {
         super(message, cause);
         Objects.requireNonNull(invariant, "invariant");
@@ -26,13 +37,13 @@ public final class InvariantViolation extends RuntimeException {
         this.invariant = invariant;
     }
 
-    /** The name of what is broken. */
+    /** {@return the name of the violated invariant} */
     public String invariant() {
         return invariant;
     }
 
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // the name of the invariant says more than that of this class
+    @SuppressWarnings("OverrideThrowableToString") // the invariant's name is more useful than the class name
     public String toString() {
         return invariant + ": " + getMessage();
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What must hold of every Redis Cluster, whatever happens to it. Each is cheap enough to be watched in every run.
+ * The built-in invariants of Redis Cluster, replication and Sentinel. Each is cheap enough to check in every run.
  *
  * <pre>{@code
  * Simulation.of(spec).faults(FaultMix.standard()).invariants(Invariants.all()).seeds("1..2000").run().assertPassed();
@@ -15,7 +15,10 @@ import java.util.Objects;
 public final class Invariants {
     private Invariants() {}
 
-    /** All that need nothing but the cluster: everything here but {@link #lostWritesAreExcused}. */
+    /**
+     * {@return the eleven cluster and replication invariants} This excludes {@link #ofSentinels} and
+     * {@link #lostWritesAreExcused}.
+     */
     public static List<Invariant> all() {
         return List.of(
                 oneVotePerEpoch(),
@@ -31,7 +34,10 @@ public final class Invariants {
                 allAgreeAtTheEnd());
     }
 
-    /** All that hold of sentinels and whom they watch; of the Redis nodes there, those of {@link #all} about data hold. */
+    /**
+     * {@return the six Sentinel invariants} The replication invariants of {@link #all} also apply to the Redis nodes of
+     * a Sentinel deployment, but are not included.
+     */
     public static List<Invariant> ofSentinels() {
         return List.of(
                 oneLeaderVotePerEpoch(),
@@ -42,107 +48,124 @@ public final class Invariants {
                 sentinelsAgreeAtTheEnd());
     }
 
-    /** A sentinel votes for one leader of a master's fail-over in an epoch, and no restart makes it forget. */
+    /** {@return the invariant that a sentinel votes for one leader per master and epoch, even across restarts} */
     public static Invariant oneLeaderVotePerEpoch() {
         return new Elections.Simple(Sentinels.OneVote.NAME, Sentinels.OneVote::new);
     }
 
-    /** An epoch has one leader of a master's fail-over at most, unless an operator forces one. */
+    /** {@return the invariant that a failover has at most one leader per epoch} Forced failovers are exempt. */
     public static Invariant oneLeaderPerEpoch() {
         return new Elections.Simple(Sentinels.OneLeader.NAME, Sentinels.OneLeader::new);
     }
 
-    /** An epoch makes one replica master at most, unless an operator forces it. */
+    /** {@return the invariant that sentinels promote at most one replica per epoch} Forced failovers are exempt. */
     public static Invariant onePromotionPerEpoch() {
         return new Elections.Simple(Sentinels.OnePromotion.NAME, Sentinels.OnePromotion::new);
     }
 
     /**
-     * No sentinel ends a fail-over after others have made another replica master by a newer epoch. Redis' sentinels can: one
-     * that hears of the newer epoch while its own fail-over is under way goes on with it, and names its own choice by that
-     * epoch. Then two masters are named, and the sentinels do not agree before the next fail-over. It takes two
-     * fail-overs within seconds.
+     * {@return the invariant that no sentinel completes a failover that a newer one has superseded}
+     *
+     * <p>Redis itself can violate this if two failovers start within seconds. A sentinel that learns of the newer epoch
+     * continues its own failover, and announces its own choice with that epoch. The sentinels then disagree about the
+     * master until the next failover.
      */
     public static Invariant noFailoverIsOvertaken() {
         return new Elections.Simple(Sentinels.NoneOvertaken.NAME, Sentinels.NoneOvertaken::new);
     }
 
-    /** A sentinel goes from a configuration to a newer one only, also across restarts. */
+    /** {@return the invariant that a sentinel's configuration epoch only increases, even across restarts} */
     public static Invariant configurationsNeverStepBack() {
         return new Elections.Simple(Sentinels.ConfigsRise.NAME, Sentinels.ConfigsRise::new);
     }
 
-    /** After healing all sentinels name the same master, which is one, and all other nodes follow it. */
+    /** {@return the invariant that all sentinels name the same master after healing, and that this node is a master} */
     public static Invariant sentinelsAgreeAtTheEnd() {
         return new Elections.Simple(Sentinels.Agreement.NAME, Sentinels.Agreement::new);
     }
 
-    /** A master votes once in an epoch, and no restart makes it forget. */
+    /** {@return the invariant that a master votes at most once per epoch, even across restarts} */
     public static Invariant oneVotePerEpoch() {
         return new Elections.Simple(Elections.OneVote.NAME, Elections.OneVote::new);
     }
 
     /**
-     * An epoch elects one replica at most, but for the gap that Redis leaves while a replaced master and its successor
-     * both vote.
+     * {@return the invariant that at most one replica is elected per epoch} As in Redis, replicas of different masters
+     * may both win while a replaced master and its successor both vote.
      */
     public static Invariant oneWinnerPerEpoch() {
         return new Elections.Simple(Elections.OneWinner.NAME, Elections.OneWinner::new);
     }
 
-    /** Who is elected has the votes of a majority of the masters that own slots. */
+    /** {@return the invariant that an elected replica has the votes of a majority of the masters that own slots} */
     public static Invariant majorityElects() {
         return new Elections.Simple(Elections.Majority.NAME, Elections.Majority::new);
     }
 
-    /** A replica lets siblings go first that it knows to have more data. */
+    /** {@return the invariant that a replica ranks itself behind the replicas that it knows to have a higher offset} */
     public static Invariant freshestStandsFirst() {
         return new Elections.Simple(Elections.Rank.NAME, Elections.Rank::new);
     }
 
     /**
-     * No two nodes claim the same slot with the same epoch. {@code CLUSTER FAILOVER TAKEOVER} asks nobody and may break
-     * it.
+     * {@return the invariant that no two nodes claim a slot with the same epoch} Migrated slots and epochs taken
+     * without an election, as by {@code CLUSTER FAILOVER TAKEOVER}, are exempt.
      */
     public static Invariant oneOwnerPerEpoch() {
         return new Elections.Simple(Ownership.OneOwner.NAME, Ownership.OneOwner::new);
     }
 
-    /** Epochs only rise: what a node has seen, within its life; what it owns slots with, also across restarts. */
+    /**
+     * {@return the invariant that epochs never decrease} This applies to {@code currentEpoch} while a node runs, and to
+     * a master's {@code configEpoch} also across restarts.
+     */
     public static Invariant epochsNeverStepBack() {
         return new Elections.Simple(Ownership.EpochsRise.NAME, Ownership.EpochsRise::new);
     }
 
-    /** A master that cannot see a majority of those that own slots says {@code cluster_state:fail}. */
+    /**
+     * {@return the invariant that a master reports {@code cluster_state:fail} if it cannot reach a majority of masters}
+     */
     public static Invariant minorityDoesNotServe() {
         return new Elections.Simple(Ownership.Minority.NAME, Ownership.Minority::new);
     }
 
-    /** A replica is never ahead of its master in their common history, and holds the same data where it is as far. */
+    /**
+     * {@return the invariant that a replica is never ahead of its master, and has the same data at the same offset}
+     * Only nodes with the same replication ID are compared.
+     */
     public static Invariant replicaIsAPrefix() {
         return new Elections.Simple(Copies.Prefix.NAME, Copies.Prefix::new);
     }
 
-    /** A replica removes no key by itself because its time has come. */
+    /** {@return the invariant that a replica never expires a key itself} */
     public static Invariant replicaExpiresNothing() {
         return new Elections.Simple(Copies.NoExpiry.NAME, Copies.NoExpiry::new);
     }
 
-    /** What clients were told has left for the replicas before. */
+    /** {@return the invariant that a write is sent to the replicas before it is acknowledged to the client} */
     public static Invariant replicasAreFedFirst() {
         return new Elections.Simple(Copies.Fed.NAME, Copies.Fed::new);
     }
 
-    /** After healing: equal slot maps, distinct epochs, equal data on masters and their replicas. */
+    /**
+     * {@return the invariant that slot maps match, epochs are distinct and replicas have their masters' data at the
+     * end}
+     */
     public static Invariant allAgreeAtTheEnd() {
         return new Elections.Simple(Ownership.Agreement.NAME, Ownership.Agreement::new);
     }
 
     /**
-     * Acknowledged writes are lost only where the contract excuses it. The workload records what it does in {@link
-     * Scene#history}, with a {@link Receipt} for each acknowledged write; values, members and elements are unique
-     * within a key. At the end every key is read. What a node held when it was started again is excused, whatever its
-     * disk keeps. Not for deployments with sentinels.
+     * Returns the invariant that acknowledged writes are lost only where a contract permits it.
+     *
+     * <p>The workload must record its writes in {@link Scene#history}, with a {@link Receipt} for each acknowledged
+     * one. Values, members and elements must be unique within a key. Every key is read at the end of the run. Data that
+     * a node held before a restart may be lost, regardless of its persistence settings. Sentinel deployments are not
+     * supported.
+     *
+     * @param contract the permitted losses
+     * @return the invariant
      */
     public static Invariant lostWritesAreExcused(LossContract contract) {
         Objects.requireNonNull(contract, "contract");

@@ -1,24 +1,23 @@
 package io.clusterjar.check;
 
 /**
- * What an operation does to its key, as far as checkers care.
+ * The kind of an {@link Operation}.
  *
  * @since 0.1.0
  */
 public enum Kind {
     /**
-     * Reads a register: {@code GET}. The result is the value, or nothing. Checkers take it for {@link #COUNT} where a
-     * history increments the key and never sets it, unless they have a {@link Model} that knows this and
-     * {@link #INCREMENT}.
+     * Reads a register ({@code GET}). The result is the value, or empty. If the key is incremented and never set,
+     * checkers treat this as {@link #COUNT}, unless their {@link Model} supports both this kind and {@link #INCREMENT}.
      */
     READ("GET"),
-    /** Writes a register: {@code SET}. The argument is the value. */
+    /** Writes a register ({@code SET}). The argument is the value. */
     WRITE("SET"),
-    /** Removes a key: {@code DEL}. */
+    /** Deletes a key ({@code DEL}). */
     DELETE("DEL"),
-    /** Adds to a counter: {@code INCRBY}. The argument is a whole number; the result is the counter after it. */
+    /** Increments a counter ({@code INCRBY}). The argument is an integer; the result is the new value. */
     INCREMENT("INCRBY"),
-    /** Reads a counter: {@code GET}. No result is zero. */
+    /** Reads a counter ({@code GET}). An empty result means zero. */
     COUNT("COUNT"),
     /** Adds a member to a set: {@code SADD}. The argument is the member. */
     ADD("SADD"),
@@ -37,12 +36,12 @@ public enum Kind {
         this.word = word;
     }
 
-    /** The word that a history's text shows. */
+    /** {@return the command name used in the text form of a history} */
     public String word() {
         return word;
     }
 
-    /** Whether it changes what is stored. */
+    /** {@return true if this kind modifies data} */
     public boolean isWrite() {
         return this == WRITE || this == DELETE || this == INCREMENT || this == ADD || this == APPEND;
     }

@@ -4,38 +4,46 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Linearizability of any {@link Model}, key by key: whether the operations can be put in one order that keeps to real
- * time and in which each answer is right. A search after Wing and Gong with Lowe's memory of configurations ("Testing
- * for linearizability", 2017). It can take exponential time, so it counts its steps and says
- * {@link Verdict.Answer#UNKNOWN} at a limit: steps and not time, so that the verdict is the same on every machine.
+ * A linearizability checker for any {@link Model}. For each key, it searches for a sequential order of the operations
+ * that respects real-time order and explains every result.
  *
- * <p>Operations of unknown outcome may stand anywhere after their call, or nowhere. Where a key seems wrong that was also
- * changed by operations which the model does not know, the verdict is {@link Verdict.Answer#UNKNOWN}, too.
+ * <p>It uses the algorithm of Wing and Gong with Lowe's memoisation ("Testing for linearizability", 2017). The search
+ * can take exponential time, so it stops at a step limit with {@link Verdict.Answer#UNKNOWN}. Counting steps instead of
+ * time keeps the verdict deterministic.
  *
- * @param <S> the model's state
+ * <p>An operation with an unknown outcome may take effect at any time after its invocation, or never. If a key fails
+ * the check but was also modified by operations that the model does not support, the verdict is unknown.
+ *
+ * @param <S> the type of the model's state
  * @since 0.1.0
  */
 public final class LinearizabilityChecker<S> implements Checker {
-    /** Steps for each key when nothing else is said. */
+    /** The default maximum number of search steps per key. */
     public static final long DEFAULT_STEP_LIMIT = 2_000_000;
 
     private final Model<S> model;
     private final long stepLimit;
 
-    /** A checker with the default limit. */
+    /**
+     * Creates a checker with {@link #DEFAULT_STEP_LIMIT}.
+     *
+     * @param model the sequential specification
+     */
     public LinearizabilityChecker(Model<S> model) {
         this(model, DEFAULT_STEP_LIMIT);
     }
 
     /**
-     * A checker.
+     * Creates a checker with a step limit.
      *
-     * @param stepLimit how often it may try to put an operation next, for each key; 1 or more
+     * @param model the sequential specification
+     * @param stepLimit the maximum number of search steps per key; at least 1
+     * @throws IllegalArgumentException if {@code stepLimit} is less than 1
      */
     public LinearizabilityChecker(Model<S> model, long stepLimit) {
         Objects.requireNonNull(model, "model");
         if (stepLimit < 1) {
-            throw new IllegalArgumentException("stepLimit=" + stepLimit + " is not 1 or more");
+            throw new IllegalArgumentException("stepLimit=" + stepLimit + " must be at least 1");
         }
         this.model = model;
         this.stepLimit = stepLimit;
@@ -48,7 +56,7 @@ public final class LinearizabilityChecker<S> implements Checker {
                         .run());
     }
 
-    /** A model of registers that can be incremented wants each {@code GET} as it was asked. */
+    /** Keeps each {@code GET} as a READ if the model supports both reads and increments. */
     private List<Operation> asAsked(History history) {
         return model.knows(Kind.READ) && model.knows(Kind.INCREMENT) ? history.operations() : ByKey.told(history);
     }

@@ -9,9 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The search for one key. Calls and returns stand in a linked list in the order of time; an operation that is put next
- * is lifted out with its return. At a return that is still in the list the order so far is wrong, and the last step is
- * taken back. A configuration, which is the set of operations put so far and the state they lead to, is tried once.
+ * The backtracking search for one key. Calls and returns form a linked list in time order. Linearizing an operation
+ * removes its call and return; reaching a remaining return undoes the last step. Each configuration (the linearized
+ * operations and the resulting state) is tried once.
  */
 final class LinearizationSearch<S> {
     private static final int WORD_BITS = 64;
@@ -35,7 +35,7 @@ final class LinearizationSearch<S> {
 
     private record Step<S>(int index, S before) {}
 
-    /** The operations put so far: all before {@code first}, and those that {@code words} name from there on. */
+    /** The linearized operations: all before {@code first}, and those in the bit set {@code words} from there on. */
     private record Configuration<S>(int first, long[] words, S state) {
         @Override
         public boolean equals(@Nullable Object other) {
@@ -65,7 +65,7 @@ final class LinearizationSearch<S> {
         link(count);
     }
 
-    /** Entry {@code 2i} is the call of operation i, {@code 2i + 1} its return; at the same time calls come first. */
+    /** Entry {@code 2i} is the call of operation i, {@code 2i + 1} its return. Calls sort first at equal times. */
     private void link(int count) {
         long[] times = new long[2 * count];
         int[] order = new int[2 * count];
@@ -100,7 +100,7 @@ final class LinearizationSearch<S> {
             int index = entry / 2;
             if (entry != tail && entry % 2 == 0) {
                 if (++tried > stepLimit) {
-                    return Verdict.unknown("gave up after " + stepLimit + " steps at key "
+                    return Verdict.unknown("reached stepLimit=" + stepLimit + " at key "
                             + operations.get(0).key() + " with " + operations.size() + " operations");
                 }
                 S after = model.step(state, operations.get(index));
@@ -176,7 +176,7 @@ final class LinearizationSearch<S> {
         previous[next[entry]] = entry;
     }
 
-    /** Keeps how the order that came farthest got stuck. */
+    /** Records where the longest order failed. */
     private void remember(int index, S state) {
         if (placedCount > bestCount) {
             bestCount = placedCount;
@@ -190,15 +190,15 @@ final class LinearizationSearch<S> {
     private Verdict impossible() {
         Operation stuck = blocked;
         if (stuck == null) {
-            throw new IllegalStateException("no operation was in the way");
+            throw new IllegalStateException("The search failed without a blocking operation");
         }
         List<Operation> witnesses = new ArrayList<>(bestLast);
         witnesses.add(stuck);
         return Verdict.violation(
-                "key " + stuck.key() + " is not linearizable: in no order of its " + operations.size()
-                        + " operations are all answers right. The best one puts " + bestCount
-                        + " of them, up to the first "
-                        + "line below, comes to state " + blockedState + ", and has no place for the last line:",
+                "key " + stuck.key() + " is not linearizable: no order of its " + operations.size()
+                        + " operations explains all results. The longest valid order has " + bestCount
+                        + " of them and ends at the first "
+                        + "line below, in state " + blockedState + ". The last line cannot follow it:",
                 witnesses);
     }
 }

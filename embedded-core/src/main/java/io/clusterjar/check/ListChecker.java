@@ -8,15 +8,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a list that is only appended to keeps its elements, once each, in order: what was acknowledged before a read
- * began is in it; of two appends the one that was acknowledged before the other was asked for comes first; and each
- * read is the beginning of every longer one. Elements must be unique within a key. Of a list that seems wrong and was
- * also deleted it says {@link Verdict.Answer#UNKNOWN}.
+ * A checker for append-only lists. It verifies that:
+ *
+ * <ul>
+ *   <li>a read contains every element acknowledged before it began, has no duplicates and has only appended elements;
+ *   <li>non-concurrent appends appear in order;
+ *   <li>each read is a prefix of every longer read.
+ * </ul>
+ *
+ * <p>Elements must be unique within a key. If a list fails the check but was also deleted, the verdict is
+ * {@link Verdict.Answer#UNKNOWN}.
  *
  * @since 0.1.0
  */
 public final class ListChecker implements Checker {
-    /** A checker. */
+    /** Creates a checker. */
     public ListChecker() {}
 
     @Override
@@ -32,7 +38,7 @@ public final class ListChecker implements Checker {
             if (operation.kind() == Kind.APPEND && element != null && operation.outcome() != Outcome.FAIL) {
                 Operation former = appends.put(element, operation);
                 if (former != null) {
-                    return Verdict.unknown("an element was appended twice; this checker needs unique ones:\n  " + former
+                    return Verdict.unknown("an element was appended twice; ListChecker requires unique elements:\n  " + former
                             + "\n  " + operation);
                 }
             }
@@ -62,15 +68,15 @@ public final class ListChecker implements Checker {
         for (String element : read.result()) {
             Operation append = appends.get(element);
             if (append == null || read.precedes(append)) {
-                return wrong(read, "has an element that nobody had appended, \"" + element + "\"", append);
+                return wrong(read, "has an element that had not been appended, \"" + element + "\"", append);
             }
             if (!elements.add(element)) {
                 return wrong(read, "has \"" + element + "\" twice", append);
             }
             if (latest != null && append.precedes(latest)) {
                 return Verdict.violation(
-                        "list " + read.key() + " is out of order: \"" + latest.argument() + "\" stands before \""
-                                + element + "\", which had been acknowledged before the other was asked for:",
+                        "list " + read.key() + " is out of order: \"" + latest.argument() + "\" precedes \""
+                                + element + "\", which was acknowledged before the other append began:",
                         List.of(append, latest, read));
             }
             if (latest == null || append.invokedNs() > latest.invokedNs()) {
@@ -98,7 +104,7 @@ public final class ListChecker implements Checker {
         for (int i = 0; i < shorter.result().size(); i++) {
             if (!shorter.result().get(i).equals(longer.result().get(i))) {
                 return Verdict.violation(
-                        "list " + a.key() + " changed at index " + i + ", though it is only appended to: \""
+                        "list " + a.key() + " changed at index " + i + ", although it is append-only: \""
                                 + shorter.result().get(i) + "\" and \""
                                 + longer.result().get(i) + "\":",
                         List.of(a, b));

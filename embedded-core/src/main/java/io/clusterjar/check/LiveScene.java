@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A deployment that a test observes by itself. What happens in its nodes is told on their own loops. */
+/** A scene for a deployment outside a simulation. Listeners are called on the nodes' event loops. */
 final class LiveScene implements Scene {
     private final RedisDeployment deployment;
     private final long beganMs;
@@ -36,7 +36,7 @@ final class LiveScene implements Scene {
         return kind.cast(shared.computeIfAbsent(kind, key -> make.get()));
     }
 
-    /** It hears for as long as somebody else holds it: tests share a deployment, and each leaves its watches behind. */
+    /** Holds the listener weakly, because tests that share a deployment do not unregister their listeners. */
     @Override
     public void listen(ClusterListener listener) {
         Backstage.of(deployment, Launcher.class).lives().alsoTell(new Ear(new WeakReference<>(listener)));

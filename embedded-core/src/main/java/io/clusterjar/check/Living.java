@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a scene that have a process, paused or not, as watches look at them. */
+/** A node that is running or paused. */
 record Living(String name, RedisNode node, boolean runs) {
     private static final int SHORT_ID_CHARS = 8;
 
@@ -24,7 +24,7 @@ record Living(String name, RedisNode node, boolean runs) {
         return living;
     }
 
-    /** The node of that name alone: it may be asked for on the node's own loop, while others come and go. */
+    /** Looks up one node without touching the others, so that it is safe on that node's event loop. */
     static @Nullable Living named(Scene scene, String name) {
         for (ClusterNode place : scene.deployment().nodes()) {
             Member member = Backstage.of(place, Member.class);
@@ -35,12 +35,12 @@ record Living(String name, RedisNode node, boolean runs) {
         return null;
     }
 
-    /** Whether its process goes on: one that is paused or asleep has not ended its turn. */
+    /** Returns false for a paused or sleeping node, which has not finished its iteration. */
     private static boolean isAwake(Member member) {
         return member.state() == Member.State.RUNNING && !member.isAsleep();
     }
 
-    /** The name of the node with an id, or the beginning of the id when nobody that lives has it. */
+    /** Returns the name of the node with an ID, or an ID prefix if that node is down. */
     static String nameOf(Scene scene, String id) {
         return of(scene).stream()
                 .filter(living -> living.node().id().equals(id))

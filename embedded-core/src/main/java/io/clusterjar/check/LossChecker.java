@@ -13,18 +13,25 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds acknowledged writes that are gone, and says of each whether Redis Cluster excuses it. A write is missed in the
- * last read of its key: a member or an element that is not there; a register's value when what stands there was
- * acknowledged before the write was asked for. What may have been deleted before that read is not missed. Values,
- * members and elements must be unique within a key.
+ * A checker that finds lost acknowledged writes and decides whether Redis Cluster permits (excuses) each loss.
  *
- * <p>A loss is excused only when all of this holds: a replica was promoted in the place of the master that
- * acknowledged; the write lies above the replica's offset at that time; this replica had not confirmed it by {@code
- * WAIT}, or has come back empty since; and it may have been done within the window that the {@link LossContract}
- * leaves. A replaced master that starts again where it can reach nobody has such a window once more: Redis lets it
- * serve until it has found that out. Where the promoted replica had the write, its own fate is followed in the same
- * way. A master that came back empty before anybody replaced it excuses what it held before. Where an operator ordered
- * the promotion, the master may have been well and finds out later, and the replica's data may be of any age.
+ * <p>The last read of each key determines what is lost: a missing member or element, or a register value that an older
+ * value replaced. A write that may have been deleted before that read is not lost. Values, members and elements must be
+ * unique within a key.
+ *
+ * <p>A loss in a failover is excused if all of these hold:
+ *
+ * <ul>
+ *   <li>A replica replaced the master that acknowledged the write.
+ *   <li>The write lies beyond the replica's offset at its promotion.
+ *   <li>The replica had not confirmed the write through {@code WAIT}, or has since restarted empty.
+ *   <li>The write may have executed within the window of the {@link LossContract}.
+ * </ul>
+ *
+ * <p>A replaced master that restarts in isolation gets a new window, because Redis lets it serve until it detects the
+ * isolation. If the promoted replica had the write, the same rules apply to its own replacement. A master that restarts
+ * empty before it is replaced may lose all earlier writes. After a manual failover the window is longer, and the
+ * replica's data may be of any age.
  *
  * @since 0.1.0
  */
@@ -33,25 +40,25 @@ public final class LossChecker implements Checker {
     private final List<Succession> successions;
     private final BiPredicate<String, String> moved;
 
-    /** A checker that excuses nothing: whatever is gone is a violation. */
+    /** Creates a checker that treats every lost write as a violation. */
     public LossChecker() {
         this(LossContract.of(java.time.Duration.ZERO), List.of());
     }
 
     /**
-     * A checker.
+     * Creates a checker that excuses the losses that a contract permits.
      *
-     * @param successions every promotion and every empty restart, on the clock of the history
+     * @param contract the permitted losses
+     * @param successions all promotions and empty restarts, timed by the history's clock
      */
     public LossChecker(LossContract contract, List<Succession> successions) {
         this(contract, successions, (node, key) -> false);
     }
 
     /**
-     * A checker.
+     * Creates a checker that also excuses losses during slot migration, whose state Redis does not replicate.
      *
-     * @param moved whether the slot of a key, the second, was on its way to or from a node, the first; where such a
-     *     node was replaced after the key was written, its loss is excused: Redis tells no replica of a slot that moves
+     * @param moved tests whether a node (first argument) imported or migrated the slot of a key (second argument)
      */
     LossChecker(LossContract contract, List<Succession> successions, BiPredicate<String, String> moved) {
         this.moved = moved;
@@ -66,7 +73,12 @@ public final class LossChecker implements Checker {
         return report(history).verdict();
     }
 
-    /** What is gone. */
+    /**
+     * Lists the lost writes of a history.
+     *
+     * @param history a history that ends with a read of each key
+     * @return the lost writes, each with its reason
+     */
     public LossReport report(History history) {
         Map<String, Operation> last = new LinkedHashMap<>();
         Map<String, List<Operation>> writes = new LinkedHashMap<>();
@@ -140,7 +152,7 @@ public final class LossChecker implements Checker {
                             write,
                             succession,
                             false,
-                            "it was acknowledged longer after the first that was lost than the maximum lag allows");
+                            "it was acknowledged more than maxLag after the first lost write");
                 }
             }
             losses.add(loss);
@@ -156,21 +168,21 @@ public final class LossChecker implements Checker {
             if (moved.test(succession.master(), write.key())
                     && write.invokedNs() <= succession.atNs() + contract.latestAfterRestartNs()) {
                 return new LossReport.Loss(
-                        write, null, true, "its slot was moved, and " + succession.master() + " was replaced");
+                        write, null, true, "its slot was migrated, and " + succession.master() + " was replaced");
             }
         }
         return loss;
     }
 
-    /** Follows a write from master to master until one did not have it. */
+    /** Follows a write through successive masters until one lacks it. */
     private LossReport.Loss judge(Operation write) {
         Receipt receipt = write.receipt();
         if (receipt == null) {
-            return new LossReport.Loss(write, null, false, "nobody knows who acknowledged it");
+            return new LossReport.Loss(write, null, false, "it has no receipt, so the acknowledging node is unknown");
         }
         String holder = receipt.node();
         String history = receipt.history();
-        long sinceNs = write.invokedNs(); // it may have been done long before its answer came
+        long sinceNs = write.invokedNs(); // it may have executed long before the reply arrived
         long atNs = write.returnedNs();
         for (Succession succession : successions) {
             if (!succession.master().equals(holder) || !isWithin(succession, sinceNs, atNs)) {
@@ -179,18 +191,18 @@ public final class LossChecker implements Checker {
             if (!succession.has(receipt.offsetBytes(), history)) {
                 return excuse(write, receipt, succession);
             }
-            history = ""; // the successor's own begins with the same bytes
+            history = ""; // the successor's stream has the same prefix
             holder = succession.successor();
             sinceNs = Math.max(sinceNs, succession.atNs());
             atNs = Math.max(atNs, succession.atNs());
         }
         return new LossReport.Loss(
-                write, null, false, "it was on " + holder + ", which nobody replaced within the window");
+                write, null, false, "it was on " + holder + ", which was not replaced within the loss window");
     }
 
     /**
-     * Whether a write that was done between {@code sinceNs} and {@code atNs} may have been done while the replaced
-     * master did not know yet that it was, or before its data were gone.
+     * Returns true if a write between {@code sinceNs} and {@code atNs} may precede the master's restart, or its
+     * discovery that it was replaced.
      */
     private boolean isWithin(Succession succession, long sinceNs, long atNs) {
         if (succession.isEmptyRestart()) {
@@ -206,14 +218,14 @@ public final class LossChecker implements Checker {
                 .anyMatch(restart -> sinceNs <= latestNs(restart));
     }
 
-    /** Until when the master may not have known that it was replaced. */
+    /** Returns the latest time at which the master may be unaware of its replacement. */
     private long latestNs(Succession succession) {
         return succession.atNs()
                 + contract.latestAfterNs(succession)
                 + succession.stoodStill().toNanos();
     }
 
-    /** Whether the successor may have forgotten what it had confirmed, before it was promoted. */
+    /** Returns true if the successor restarted between the write and its promotion. */
     private boolean startedAgainSince(Operation write, Succession promotion) {
         return successions.stream()
                 .filter(Succession::isEmptyRestart)
@@ -224,14 +236,14 @@ public final class LossChecker implements Checker {
     private LossReport.Loss excuse(Operation write, Receipt receipt, Succession succession) {
         @Nullable String reproach = null;
         if (succession.isEmptyRestart()) {
-            return new LossReport.Loss(write, succession, true, succession.master() + " was started again");
+            return new LossReport.Loss(write, succession, true, succession.master() + " was restarted");
         }
         if (receipt.confirmedBy().contains(succession.successor()) && !startedAgainSince(write, succession)) {
             reproach = "the promoted replica, " + succession.successor() + ", had confirmed it";
         } else if (!succession.byHand()
                 && !succession.isOfAnotherHistory(receipt.history())
                 && write.returnedNs() < succession.atNs() - contract.earliestBeforeNs()) {
-            reproach = "it is too old for a valid replica, " + succession.successor() + ", not to have it";
+            reproach = "it is too old to be missing from the promoted replica, " + succession.successor();
         }
         String reason = reproach != null
                 ? reproach

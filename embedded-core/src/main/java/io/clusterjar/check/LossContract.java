@@ -1,29 +1,34 @@
 package io.clusterjar.check;
 
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.Objects;
 
 /**
- * What a Redis Cluster promises about writes that it acknowledged and then lost, by its parameters. Replication is
- * asynchronous, so a failover may lose what the promoted replica had not got; but not writes of any age, nor a master's
- * that stood alone for any time.
+ * The limits on the loss of acknowledged writes that follow from a cluster's configuration. Replication is
+ * asynchronous, so a failover can lose writes, but only within a bounded time window.
  *
- * @param nodeTimeout {@code cluster-node-timeout}: a master that lost the majority stops to take writes after one and a
- *     half of it at the latest, when a replica can have been promoted after one at the soonest
- * @param validityFactor {@code cluster-replica-validity-factor}: a replica that has not heard its master for longer is
- *     not promoted; 0 for no limit
+ * <p>Each duration must be between zero and 100 days.
+ *
+ * @param nodeTimeout {@code cluster-node-timeout}. A master in a minority stops accepting writes after at most 1.5
+ *     timeouts; a replica is promoted after at least one
+ * @param validityFactor {@code cluster-replica-validity-factor}, from 0 to 1,000. It limits how stale a promoted
+ *     replica can be; 0 means no limit
  * @param replicaPing {@code repl-ping-replica-period}
- * @param maxLag {@code min-replicas-max-lag} where {@code min-replicas-to-write} asks for all replicas: writes are lost
- *     within no longer a time; zero for no such promise. Redis looks at when a replica answered last, not at what it
- *     answered: where the stream is stopped and answers are not, as by a cut in one direction, it does not keep this
- *     promise
- * @param slack what is allowed on top for timers, latencies and rounding, and for disks that are slow. What a master's
- *     clock loses is allowed by itself in a simulation; elsewhere a clock at fault needs slack, too
+ * @param maxLag {@code min-replicas-max-lag} if {@code min-replicas-to-write} requires all replicas, otherwise zero. It
+ *     limits the time span of the lost writes. Redis checks only when a replica last acknowledged, so the limit does
+ *     not hold under a one-way partition that blocks the stream but not the acknowledgements
+ * @param slack the tolerance for timers, latency, rounding and slow disks. A simulation compensates for a master's slow
+ *     clock automatically; elsewhere, include clock faults in this value
  * @since 0.1.0
  */
 public record LossContract(
         Duration nodeTimeout, int validityFactor, Duration replicaPing, Duration maxLag, Duration slack) {
-    /** Checks that each is a time that can pass. */
+    /**
+     * Creates a contract.
+     *
+     * @throws IllegalArgumentException if a value is out of range
+     */
     public LossContract {
         Objects.requireNonNull(maxLag, "maxLag");
         Objects.requireNonNull(nodeTimeout, "nodeTimeout");
@@ -35,20 +40,20 @@ public record LossContract(
         check("slack", slack);
         if (validityFactor < 0 || validityFactor > MAX_VALIDITY_FACTOR) {
             throw new IllegalArgumentException(
-                    "validityFactor=" + validityFactor + " is not within 0 to " + MAX_VALIDITY_FACTOR);
+                    "validityFactor=" + validityFactor + " must be between 0 and " + MAX_VALIDITY_FACTOR);
         }
     }
 
     private static void check(String name, Duration time) {
         if (time.isNegative() || time.compareTo(MAX_TIME) > 0) {
-            throw new IllegalArgumentException(name + "=" + time + " is not within zero to " + MAX_TIME);
+            throw new IllegalArgumentException(name + "=" + Durations.format(time) + " must be between 0s and " + Durations.format(MAX_TIME));
         }
     }
 
-    /** The factor of Redis. */
+    /** The Redis default of {@code cluster-replica-validity-factor}. */
     public static final int DEFAULT_VALIDITY_FACTOR = 10;
 
-    /** Longest time of any kind: a thousand of it in nanoseconds are still a {@code long}. */
+    /** Limit that keeps a duration times the validity factor within a {@code long} of nanoseconds. */
     private static final Duration MAX_TIME = Duration.ofDays(100);
 
     private static final int MAX_VALIDITY_FACTOR = 1000;
@@ -56,21 +61,31 @@ public record LossContract(
     private static final Duration DEFAULT_REPLICA_PING = Duration.ofSeconds(10);
     private static final Duration DEFAULT_SLACK = Duration.ofSeconds(2);
 
-    /** With Redis' own values for all but the node timeout. */
+    /**
+     * Creates a contract with a validity factor of 10, a ping period of 10s, no maximum lag and a slack of 2s.
+     *
+     * @param nodeTimeout the cluster's node timeout
+     * @return the contract
+     */
     public static LossContract of(Duration nodeTimeout) {
         Objects.requireNonNull(nodeTimeout, "nodeTimeout");
         return new LossContract(
                 nodeTimeout, DEFAULT_VALIDITY_FACTOR, DEFAULT_REPLICA_PING, Duration.ZERO, DEFAULT_SLACK);
     }
 
-    /** The same, where all replicas must have answered within {@code maxLag} for a master to take writes. */
+    /**
+     * Returns a copy for masters that accept writes only while all replicas are within a maximum lag.
+     *
+     * @param maxLag the value of {@code min-replicas-max-lag}
+     * @return the modified copy
+     */
     public LossContract withMaxLag(Duration maxLag) {
         return new LossContract(nodeTimeout, validityFactor, replicaPing, maxLag, slack);
     }
 
     /**
-     * How long after a succession the master may acknowledge at the latest, in nanoseconds, the time left out in which
-     * it stood still. One that was well when it was replaced may find out as late as one that comes back.
+     * Returns how long a master may acknowledge writes after a succession, excluding pauses. A healthy master that was
+     * replaced manually may take as long to notice as a restarted one.
      */
     long latestAfterNs(Succession succession) {
         return succession.byHand() || succession.isEmptyRestart()
@@ -78,15 +93,12 @@ public record LossContract(
                 : nodeTimeout.dividedBy(2).plus(slack).toNanos();
     }
 
-    /**
-     * How long after its start a master that was replaced while it was down may acknowledge at the latest, in
-     * nanoseconds.
-     */
+    /** Returns how long after its restart a master that was replaced while down may acknowledge writes. */
     long latestAfterRestartNs() {
         return nodeTimeout.multipliedBy(3).dividedBy(2).plus(slack).toNanos();
     }
 
-    /** How long before a promotion the oldest write may be that it loses, in nanoseconds. */
+    /** Returns the maximum age of a write that a promotion may lose. */
     long earliestBeforeNs() {
         return validityFactor == 0
                 ? Operation.NEVER / 2
@@ -97,7 +109,7 @@ public record LossContract(
                         .toNanos();
     }
 
-    /** Between the first and the last write that one promotion loses, in nanoseconds. */
+    /** Returns the maximum time between the first and the last write that one promotion loses. */
     long longestNs() {
         return maxLag.isZero() ? Operation.NEVER : maxLag.plus(slack).toNanos();
     }

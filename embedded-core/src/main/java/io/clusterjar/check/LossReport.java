@@ -6,10 +6,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which acknowledged writes are gone.
+ * The acknowledged writes that were lost.
  *
- * @param acknowledged how many writes were acknowledged whose fate is known
- * @param lost those that are gone, in the order of their acknowledgement, each with what became of it
+ * @param acknowledged the number of acknowledged writes that a later read checked
+ * @param lost the lost writes, in order of acknowledgement
  * @since 0.1.0
  */
 public record LossReport(int acknowledged, List<Loss> lost) {
@@ -17,33 +17,35 @@ public record LossReport(int acknowledged, List<Loss> lost) {
     private static final double NANOS_PER_SECOND = 1e9;
 
     /**
-     * A write that was acknowledged and is gone.
+     * An acknowledged write that was lost.
      *
      * @param write the write
-     * @param succession what it fell victim to; null when nothing was found that explains it
-     * @param excused whether the protocol excuses it
-     * @param reason why, or why not
+     * @param succession the promotion or restart that caused the loss, or null if none was identified
+     * @param excused true if the protocol permits the loss
+     * @param reason why the loss is or is not permitted
      */
     public record Loss(Operation write, @Nullable Succession succession, boolean excused, String reason) {
-        /** Checks that nothing is missing. */
+        /** Creates a loss. */
         public Loss {
             Objects.requireNonNull(reason, "reason");
             Objects.requireNonNull(write, "write");
         }
     }
 
-    /** A report. */
+    /** Creates a report with a copy of the list. */
     public LossReport {
         Objects.requireNonNull(lost, "lost");
         lost = List.copyOf(lost);
     }
 
-    /** The losses that nothing excuses. */
+    /** {@return the losses that the protocol does not permit} */
     public List<Loss> inexcusable() {
         return lost.stream().filter(loss -> !loss.excused()).toList();
     }
 
-    /** From the first acknowledgement that was lost to the last; zero when none was. */
+    /**
+     * {@return the time between the acknowledgements of the first and the last lost write, or zero if none was lost}
+     */
     public Duration window() {
         return lost.isEmpty()
                 ? Duration.ZERO
@@ -51,19 +53,22 @@ public record LossReport(int acknowledged, List<Loss> lost) {
                         - lost.get(0).write().returnedNs());
     }
 
-    /** A violation when a loss is not excused, else a pass. */
+    /** {@return a violation if any loss is not excused, otherwise a pass} */
     public Verdict verdict() {
         List<Loss> wrong = inexcusable();
         if (wrong.isEmpty()) {
             return Verdict.pass();
         }
         return Verdict.violation(
-                wrong.size() + " acknowledged writes are gone without excuse (" + this + "); the first: "
+                wrong.size() + " acknowledged writes were lost in violation of the loss contract (" + this + "); the first: "
                         + wrong.get(0).reason() + ":",
                 wrong.stream().limit(SHOWN).map(Loss::write).toList());
     }
 
-    /** A line: {@code lost 12 of 3400 acknowledged writes, 0 without excuse, from 61.204 s to 63.790 s (2.586 s)}. */
+    /**
+     * Returns a summary such as {@code lost 12 of 3400 acknowledged writes, 0 unexcused, from 61.204 s to 63.790 s
+     * (2.586 s)}.
+     */
     @Override
     public String toString() {
         String line = "lost " + lost.size() + " of " + acknowledged + " acknowledged writes";
@@ -73,7 +78,7 @@ public record LossReport(int acknowledged, List<Loss> lost) {
         return line
                 + String.format(
                         java.util.Locale.ROOT,
-                        ", %d without excuse, from %.3f s to %.3f s (%.3f s)",
+                        ", %d unexcused, from %.3f s to %.3f s (%.3f s)",
                         inexcusable().size(),
                         lost.get(0).write().returnedNs() / NANOS_PER_SECOND,
                         lost.get(lost.size() - 1).write().returnedNs() / NANOS_PER_SECOND,

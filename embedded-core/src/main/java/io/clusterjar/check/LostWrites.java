@@ -20,8 +20,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches promotions, restarts, pauses and clocks, reads at the end every key of the scene's {@link History}, and lets
- * a {@link LossChecker} judge what is gone.
+ * Records promotions, restarts, pauses and clock faults. At the end, it reads every key of the scene's {@link History}
+ * and runs a {@link LossChecker}.
  */
 final class LostWrites implements Invariant.Watch, ClusterListener {
     static final String NAME = "lost-writes-are-excused";
@@ -31,7 +31,7 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
     private final Scene scene;
     private final LossContract contract;
 
-    // In a live deployment nodes tell what happens on loops of their own. Maps are never iterated.
+    // Concurrent, because nodes report from their own event loops in real time. The maps are never iterated.
     private final List<Succession> successions = new CopyOnWriteArrayList<>();
     private final Pauses pauses = new Pauses();
     private final Map<String, Long> orderedMs = new ConcurrentHashMap<>();
@@ -39,11 +39,11 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
     private final MovedSlots moved;
     private final Returns returns;
 
-    /** @throws IllegalArgumentException where sentinels promote: it hears of a cluster's promotions only */
+    /** Rejects Sentinel deployments, whose promotions this class does not observe. */
     LostWrites(Scene scene, LossContract contract) {
         if (scene.deployment() instanceof EmbeddedSentinel) {
-            throw new IllegalArgumentException("deployment=EmbeddedSentinel: losses can be judged of an EmbeddedCluster"
-                    + " and of an EmbeddedRedis, not where sentinels promote");
+            throw new IllegalArgumentException("deployment=EmbeddedSentinel: lost writes can be checked only for"
+                    + " EmbeddedCluster and EmbeddedRedis");
         }
         this.moved = MovedSlots.of(scene);
         this.returns = new Returns(scene);
@@ -86,7 +86,7 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
         promoted(node, ordered != null && scene.nowMs() - ordered < Elections.MANUAL_FAILOVER_MS);
     }
 
-    /** Called while it still is a replica. */
+    /** Called while the node is still a replica. */
     private void promoted(String node, boolean byHand) {
         Living replica = Living.named(scene, node);
         if (replica == null) {
@@ -124,7 +124,7 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
         }
     }
 
-    /** Reads all keys, and judges what is gone. */
+    /** Reads all keys and reports the lost writes. */
     LossReport report() {
         onChange();
         History history = scene.history();
@@ -136,14 +136,17 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
         return new LossChecker(contract, known, moved::concerned).report(history);
     }
 
-    /** A master that was replaced had lost the others before; one that starts again begins to look for them. */
+    /**
+     * Returns the relevant pause time. A replaced master's failure detection starts before the succession; a restarted
+     * master's starts at it.
+     */
     private long stoodStillNs(Succession succession) {
         long beforeNs = succession.isEmptyRestart() ? 0 : contract.latestAfterRestartNs();
         return pauses.during(
                 succession.master(), succession.atNs() - beforeNs, beforeNs + contract.latestAfterNs(succession));
     }
 
-    /** Reads what is left of every key at the node that serves it. */
+    /** Reads every written key from its master. */
     private void readAll(History history) {
         Map<String, Kind> reads = new LinkedHashMap<>();
         for (Operation operation : history.operations()) {
@@ -163,7 +166,7 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
         Optional<ClusterNode> master = deployment instanceof EmbeddedRedis // clients use the first running master
                 ? deployment.masters().stream().findFirst()
                 : deployment.findMasterOf(key);
-        ClusterNode owner = master.orElseThrow(() -> new InvariantViolation(NAME, "nobody serves " + key));
+        ClusterNode owner = master.orElseThrow(() -> new InvariantViolation(NAME, "no running master serves key " + key));
         try {
             Object reply =
                     switch (kind) {
@@ -182,7 +185,7 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
             }
         } catch (RedisErrorException refused) {
             throw new InvariantViolation(
-                    NAME, owner + " refuses to read " + key + ": " + refused.getMessage(), refused);
+                    NAME, owner + " rejected the final read of " + key + ": " + refused.getMessage(), refused);
         }
     }
 }

@@ -3,25 +3,30 @@ package io.clusterjar.check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a correct store does with one key, one operation after the other.
+ * The sequential specification of one key, for {@link LinearizabilityChecker}. {@link Models} has the built-in ones.
  *
- * @param <S> the state of the key; immutable, with {@code equals} and {@code hashCode} by what it holds
+ * @param <S> the type of the key's state; must be immutable and implement {@code equals} and {@code hashCode} by value
  * @since 0.1.0
  */
 public interface Model<S> {
-    /** The state before anything was done. */
+    /** {@return the state before the first operation} */
     S initial();
 
     /**
-     * The state after an operation.
+     * Applies an operation to a state.
      *
-     * @param operation its result counts when its outcome is {@link Outcome#OK}; with {@link Outcome#UNKNOWN} nobody
-     *     knows what it returned
-     * @return null when no correct store in this state could have answered so
+     * @param state the state before the operation
+     * @param operation the operation; its result is meaningful only if its outcome is {@link Outcome#OK}
+     * @return the new state, or null if a correct store could not have returned this result
      */
     @Nullable
     S step(S state, Operation operation);
 
-    /** Whether the model knows what operations of this kind do; others are left out. */
+    /**
+     * Tests whether this model supports a kind of operation. The checker ignores unsupported kinds.
+     *
+     * @param kind the kind
+     * @return true if it is supported
+     */
     boolean knows(Kind kind);
 }

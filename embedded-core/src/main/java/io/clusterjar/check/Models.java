@@ -6,29 +6,32 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Redis does with one key, for {@link LinearizabilityChecker}.
+ * Models of Redis data types for {@link LinearizabilityChecker}.
  *
  * @since 0.1.0
  */
 public final class Models {
     private Models() {}
 
-    /** {@code GET}, {@code SET} and {@code DEL}; values may repeat. A state is a list of one value or none. */
+    /**
+     * {@return a model of {@code GET}, {@code SET} and {@code DEL}} Values may repeat. The state is a list of at most
+     * one value.
+     */
     public static Model<List<String>> register() {
         return new Register();
     }
 
-    /** {@code INCRBY} and {@code GET}. */
+    /** {@return a model of {@code INCRBY} and {@code GET}} */
     public static Model<Long> counter() {
         return new Counter();
     }
 
-    /** {@code SADD}, {@code SMEMBERS} and {@code DEL}. */
+    /** {@return a model of {@code SADD}, {@code SMEMBERS} and {@code DEL}} */
     public static Model<Set<String>> set() {
         return new Members();
     }
 
-    /** {@code RPUSH}, {@code LRANGE 0 -1} and {@code DEL}. */
+    /** {@return a model of {@code RPUSH}, {@code LRANGE 0 -1} and {@code DEL}} */
     public static Model<List<String>> list() {
         return new Elements();
     }
@@ -106,7 +109,7 @@ public final class Models {
             return !known(operation) || state.equals(new HashSet<>(operation.result())) ? state : null;
         }
 
-        /** Somebody else may have made it. */
+        /** Converts a state that the caller may have created. */
         private static Grown.Members members(Set<String> state) {
             if (state instanceof Grown.Members members) {
                 return members;
@@ -143,7 +146,7 @@ public final class Models {
             return !known(operation) || state.equals(operation.result()) ? state : null;
         }
 
-        /** Somebody else may have made it. */
+        /** Converts a state that the caller may have created. */
         private static Grown.Elements elements(List<String> state) {
             if (state instanceof Grown.Elements elements) {
                 return elements;

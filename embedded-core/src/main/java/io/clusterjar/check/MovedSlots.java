@@ -7,20 +7,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The slots that were on their way from one master to another at any time of a scene. Redis 7.2 tells no replica of
- * that: where a master is replaced meanwhile, keys are left with whoever is not asked for them. And the target takes
- * its slot with an epoch that nobody voted for.
+ * The slots that were migrating at any time during a scene. Redis 7.2 does not replicate migration state, so a failover
+ * can leave keys on a node that does not own them. The target also takes an epoch without an election.
  */
 final class MovedSlots {
     private final SlotSet slots = new SlotSet();
     private final Map<String, SlotSet> ofNodes = new LinkedHashMap<>();
 
-    /** Those of a scene. */
+    /** Returns the scene's shared instance. */
     static MovedSlots of(Scene scene) {
         return scene.shared(MovedSlots.class, MovedSlots::new);
     }
 
-    /** Looks whether there are more; after each change. */
+    /** Records current migrations. Called after each change. */
     void look(List<Living> nodes) {
         for (Living living : nodes) {
             if (living.node().hasOpenSlots()) {
@@ -35,7 +34,7 @@ final class MovedSlots {
         return slots.get(slot);
     }
 
-    /** Whether the slot of a key was on its way to or from a node. */
+    /** Returns true if the node imported or migrated the key's slot. */
     boolean concerned(String node, String key) {
         SlotSet open = ofNodes.get(node);
         return open != null && open.get(EmbeddedCluster.slotOf(key));

@@ -5,19 +5,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of a client, from its call to its return. Times are nanoseconds of any one clock; an operation comes
- * before another when it returned at an earlier time than that in which the other was invoked, and at the same time
- * they are concurrent.
+ * One client operation, from invocation to return. Times are nanoseconds on any one clock. An operation precedes
+ * another if it returned strictly before the other was invoked; otherwise they are concurrent.
  *
- * @param client who asked; a client has one operation under way at a time
- * @param kind what it does
- * @param key what it concerns; keys are independent of each other
- * @param argument what is written, added or appended; null for reads
- * @param result what a read returned: nothing, a value, or all elements; empty when nothing is known
- * @param invokedNs when it was asked
- * @param returnedNs when the answer came; {@link #NEVER} when the outcome is unknown
- * @param outcome what the client knows of it
- * @param receipt who acknowledged it, if that is known
+ * @param client the client's name; a client runs one operation at a time
+ * @param kind the kind of operation
+ * @param key the key; keys are checked independently
+ * @param argument the value written, added or appended; null for a read
+ * @param result the returned value or elements; empty if there are none or the result is unknown
+ * @param invokedNs the time of the invocation
+ * @param returnedNs the time of the reply; {@link #NEVER} if the outcome is unknown
+ * @param outcome the outcome as known to the client
+ * @param receipt the acknowledging node, or null if unknown
  * @since 0.1.0
  */
 public record Operation(
@@ -30,13 +29,17 @@ public record Operation(
         long returnedNs,
         Outcome outcome,
         @Nullable Receipt receipt) {
-    /** The time at which an operation of unknown outcome returned. */
+    /** The return time of an operation with an unknown outcome. */
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final int SHOWN_ELEMENTS = 16;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** An operation. */
+    /**
+     * Creates an operation.
+     *
+     * @throws IllegalArgumentException if the outcome is known and {@code returnedNs} is before {@code invokedNs}
+     */
     public Operation {
         Objects.requireNonNull(client, "client");
         Objects.requireNonNull(key, "key");
@@ -49,7 +52,18 @@ public record Operation(
         returnedNs = outcome == Outcome.UNKNOWN ? NEVER : returnedNs;
     }
 
-    /** One whose answer came. */
+    /**
+     * Creates a successful operation.
+     *
+     * @param client the client's name
+     * @param kind the kind of operation
+     * @param key the key
+     * @param argument the value written, added or appended; null for a read
+     * @param result the returned value or elements
+     * @param invokedNs the time of the invocation
+     * @param returnedNs the time of the reply
+     * @return the operation
+     */
     public static Operation ok(
             String client,
             Kind kind,
@@ -65,7 +79,17 @@ public record Operation(
         return new Operation(client, kind, key, argument, result, invokedNs, returnedNs, Outcome.OK, null);
     }
 
-    /** One that was refused. */
+    /**
+     * Creates a rejected operation.
+     *
+     * @param client the client's name
+     * @param kind the kind of operation
+     * @param key the key
+     * @param argument the value written, added or appended; null for a read
+     * @param invokedNs the time of the invocation
+     * @param returnedNs the time of the reply
+     * @return the operation
+     */
     public static Operation failed(
             String client, Kind kind, String key, @Nullable String argument, long invokedNs, long returnedNs) {
         Objects.requireNonNull(client, "client");
@@ -74,7 +98,16 @@ public record Operation(
         return new Operation(client, kind, key, argument, List.of(), invokedNs, returnedNs, Outcome.FAIL, null);
     }
 
-    /** One whose answer never came. */
+    /**
+     * Creates an operation that received no reply.
+     *
+     * @param client the client's name
+     * @param kind the kind of operation
+     * @param key the key
+     * @param argument the value written, added or appended; null for a read
+     * @param invokedNs the time of the invocation
+     * @return the operation
+     */
     public static Operation unknown(String client, Kind kind, String key, @Nullable String argument, long invokedNs) {
         Objects.requireNonNull(client, "client");
         Objects.requireNonNull(key, "key");
@@ -82,22 +115,27 @@ public record Operation(
         return new Operation(client, kind, key, argument, List.of(), invokedNs, NEVER, Outcome.UNKNOWN, null);
     }
 
-    /** The same, taken for another kind. */
+    /** Returns a copy with another kind. */
     Operation as(Kind other) {
         return new Operation(client, other, key, argument, result, invokedNs, returnedNs, outcome, receipt);
     }
 
-    /** The single value that was read; null when there was none. */
+    /** {@return the first element of the result, or null if the result is empty} */
     public @Nullable String value() {
         return result.isEmpty() ? null : result.get(0);
     }
 
-    /** Whether it returned before {@code other} was invoked. */
+    /**
+     * Tests whether this operation returned before another was invoked.
+     *
+     * @param other the other operation
+     * @return true if this operation precedes it
+     */
     public boolean precedes(Operation other) {
         return returnedNs < other.invokedNs;
     }
 
-    /** A line: {@code [1.000 .. 1.002 s] c1 SET cart:1 "7" ok}. */
+    /** Returns one line, such as {@code [1.000000 .. 1.002000 s] c1 SET cart:1 "7" ok}. */
     @Override
     public String toString() {
         StringBuilder line = new StringBuilder(80).append('[');

@@ -1,15 +1,15 @@
 package io.clusterjar.check;
 
 /**
- * What a client knows of an operation that it asked for.
+ * The outcome of an operation, as known to the client.
  *
  * @since 0.1.0
  */
 public enum Outcome {
-    /** It was done, and this is its result. */
+    /** The operation succeeded. */
     OK,
-    /** It was certainly not done: the store refused it. */
+    /** The operation was rejected and definitely had no effect. */
     FAIL,
-    /** It may have been done, now or later, or not at all: the answer never came. */
+    /** No reply arrived. The operation may have taken effect, may do so later, or may never do so. */
     UNKNOWN
 }

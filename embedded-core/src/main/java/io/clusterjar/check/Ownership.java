@@ -12,20 +12,17 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold of slots and epochs. */
+/** Slot and epoch invariants. */
 final class Ownership {
     private Ownership() {}
 
-    /**
-     * No two nodes ever claimed the same slot with the same epoch. An operator who takes over, or moves a slot, asks
-     * nobody and may do that.
-     */
+    /** See {@link Invariants#oneOwnerPerEpoch}. */
     static final class OneOwner implements Invariant.Watch {
         static final String NAME = "one-owner-per-epoch";
 
         private final Scene scene;
         private final Map<Long, Map<String, SlotSet>> claims = new LinkedHashMap<>();
-        /** Of those that live: the dead have data. */
+        /** Running nodes only, so that the data of stopped nodes can be garbage collected. */
         private Map<RedisNode, Seen> seen = new LinkedHashMap<>();
 
         private final Set<Long> takenEpochs = new LinkedHashSet<>();
@@ -86,17 +83,17 @@ final class Ownership {
         }
     }
 
-    /** Within a life no node forgets an epoch that it has seen, and no master, not even by a restart, its own. */
+    /** See {@link Invariants#epochsNeverStepBack}. */
     static final class EpochsRise implements Invariant.Watch {
         static final String NAME = "epochs-never-step-back";
 
         private final Scene scene;
-        /** Of those that live: the dead have data. */
+        /** Running nodes only, so that the data of stopped nodes can be garbage collected. */
         private Map<Life, Long> current = new LinkedHashMap<>();
 
         private final Map<String, Long> own = new LinkedHashMap<>();
 
-        /** What forgets nothing: one process with one identity. A hard reset makes a node another one. */
+        /** One incarnation of a node. A restart or a hard reset starts a new one. */
         private record Life(RedisNode process, String id) {}
 
         EpochsRise(Scene scene) {
@@ -120,12 +117,12 @@ final class Ownership {
 
         private static void rise(String what, @Nullable Long before, long now) {
             if (before != null && now < before) {
-                throw new InvariantViolation(NAME, what + " went back from " + before + " to " + now);
+                throw new InvariantViolation(NAME, what + " decreased from " + before + " to " + now);
             }
         }
     }
 
-    /** A master that cannot see a majority of those that own slots does not serve. */
+    /** See {@link Invariants#minorityDoesNotServe}. */
     static final class Minority implements Invariant.Watch {
         static final String NAME = "minority-does-not-serve";
 
@@ -147,17 +144,14 @@ final class Ownership {
                 if (owners > 0 && reachable < owners / 2 + 1) {
                     throw new InvariantViolation(
                             NAME,
-                            living.name() + " says cluster_state:ok, but reaches " + reachable + " of " + owners
+                            living.name() + " reports cluster_state:ok, but reaches only " + reachable + " of " + owners
                                     + " masters that own slots");
                 }
             }
         }
     }
 
-    /**
-     * After healing all nodes agree who owns what, masters have epochs of their own, and replicas hold what their
-     * masters hold.
-     */
+    /** See {@link Invariants#allAgreeAtTheEnd}. */
     static final class Agreement implements Invariant.Watch {
         static final String NAME = "all-agree-at-the-end";
 
@@ -176,7 +170,7 @@ final class Ownership {
                 RedisNode node = living.node();
                 if (first != null && node.slotMapDigest() != first.node().slotMapDigest()) {
                     throw new InvariantViolation(
-                            NAME, living.name() + " and " + first.name() + " differ about the owners of slots");
+                            NAME, living.name() + " and " + first.name() + " disagree about slot ownership");
                 }
                 first = first == null ? living : first;
                 boolean claims = node.isMaster() && scene.deployment() instanceof EmbeddedCluster;
@@ -190,7 +184,7 @@ final class Ownership {
                         && !Objects.equals(
                                 node.inside().digest(), master.node().inside().digest())) {
                     throw new InvariantViolation(
-                            NAME, living.name() + " holds other data than its master " + master.name());
+                            NAME, living.name() + " has different data from its master " + master.name());
                 }
             }
         }

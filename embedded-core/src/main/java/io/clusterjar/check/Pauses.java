@@ -7,27 +7,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * When nodes stood still, paused or asleep. A clock that loses time is the same to them: what they wait for comes as
- * much later. Each node's events come one after the other; any thread may ask.
+ * The intervals in which nodes were paused or asleep. Time lost by a slow clock counts as a pause, because it delays
+ * timeouts equally. Each node's events must arrive sequentially; any thread may query.
  */
 final class Pauses {
-    /** The end of a pause that goes on. */
+    /** The end time of a pause in progress. */
     private static final long OPEN = Long.MAX_VALUE;
 
-    /** What a clock loses is counted in steps of this. */
+    /** The smallest clock loss that is recorded. */
     private static final long LEAST_LOSS_NS = 10_000_000;
 
-    /** By the name of the node: the end of each pause by its beginning. */
+    /** Node name to pause start to pause end. */
     private final Map<String, NavigableMap<Long, Long>> ends = new ConcurrentHashMap<>();
-    /** By the name of the node: how far its clock was ahead when it was looked at last. */
+    /** Node name to its last observed clock offset. */
     private final Map<String, Long> ahead = new ConcurrentHashMap<>();
 
-    /** Hears what happens to a node: one that dies in a pause does not stand still any more. */
+    /** Records a node event. A crash or stop ends a pause. */
     void onEvent(String node, String event, long nowNs) {
         NavigableMap<Long, Long> own = ends.computeIfAbsent(node, key -> new ConcurrentSkipListMap<>());
         switch (event) {
             case "paused" -> {
-                if (!own.containsValue(OPEN)) { // or it was asleep already
+                if (!own.containsValue(OPEN)) { // otherwise it was already asleep
                     add(own, nowNs, OPEN);
                 }
             }
@@ -37,7 +37,7 @@ final class Pauses {
         }
     }
 
-    /** Looks at a node's clock, which is so far ahead of cluster time now. */
+    /** Records a node clock's current offset from cluster time. */
     void onClock(String node, long aheadNs, long nowNs) {
         long lostNs = ahead.getOrDefault(node, 0L) - aheadNs;
         if (lostNs < 0) {
@@ -57,8 +57,7 @@ final class Pauses {
     }
 
     /**
-     * For how long a node stood still before it had lived through {@code lengthNs} from {@code sinceNs} on: that takes
-     * as much longer.
+     * Returns the pause time that a node accumulates while it runs for {@code lengthNs}, starting at {@code sinceNs}.
      */
     long during(String node, long sinceNs, long lengthNs) {
         long stillNs = 0;

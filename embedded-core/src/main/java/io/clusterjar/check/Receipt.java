@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Who acknowledged a write, and how far its replication stream was then. Known in simulated runs; {@link LossChecker}
- * needs it to tell a loss that the protocol excuses from one that it does not.
+ * The master that acknowledged a write, and its replication position at that time. {@link LossChecker} needs it to
+ * decide whether a loss is permitted.
  *
- * @param node the master that acknowledged
- * @param offsetBytes the master's replication offset when the write was done: a replica that is this far has the write
- * @param history the replication id of the master's data then; empty when it is not known. Offsets of different
- *     histories say nothing about each other: that of a master that came back empty is a new one
- * @param confirmedBy replicas that acknowledged this offset before the client was told, through {@code WAIT}
+ * @param node the name of the master
+ * @param offsetBytes the master's replication offset after the write; a replica at this offset has the write
+ * @param history the master's replication ID, or empty if unknown. Offsets are comparable only within one ID, and a
+ *     master that restarts empty gets a new one
+ * @param confirmedBy the replicas that confirmed this offset through {@code WAIT} before the client got its reply
  * @since 0.1.0
  */
 public record Receipt(String node, long offsetBytes, String history, List<String> confirmedBy) {
-    /** A receipt. */
+    /** Creates a receipt with a copy of the list. */
     public Receipt {
         Objects.requireNonNull(confirmedBy, "confirmedBy");
         Objects.requireNonNull(history, "history");
@@ -24,18 +24,34 @@ public record Receipt(String node, long offsetBytes, String history, List<String
         confirmedBy = List.copyOf(confirmedBy);
     }
 
-    /** Of the node that acknowledged a write, as soon as it has: how far it is, and in which history. */
+    /**
+     * Creates a receipt from a node's current offset and replication ID. Call this immediately after the write.
+     *
+     * @param node the master that acknowledged the write
+     * @return the receipt
+     */
     public static Receipt of(ClusterNode node) {
         Objects.requireNonNull(node, "node");
         return new Receipt(node.name(), node.replicationOffset(), node.replicationId());
     }
 
-    /** Without any replica's word. */
+    /**
+     * Creates a receipt without replica confirmations.
+     *
+     * @param node the name of the master
+     * @param offsetBytes its replication offset after the write
+     * @param history its replication ID
+     */
     public Receipt(String node, long offsetBytes, String history) {
         this(node, offsetBytes, history, List.of());
     }
 
-    /** Without any replica's word, of a history that is not known. */
+    /**
+     * Creates a receipt without replica confirmations or a replication ID.
+     *
+     * @param node the name of the master
+     * @param offsetBytes its replication offset after the write
+     */
     public Receipt(String node, long offsetBytes) {
         this(node, offsetBytes, "");
     }

@@ -7,27 +7,24 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizability of registers where no value is written twice to a key, in {@code O(n log n)}; a million operations
- * take less than a second.
+ * A linearizability checker for registers whose written values are unique per key. It runs in {@code O(n log n)}.
  *
- * <p>Intuition (Gibbons and Korach, "Testing Shared Memories", 1997): since values are unique, it is known which write
- * each read saw. A write and its reads must stand together in the order, with no other write between them. Such a
- * cluster has a first return {@code f} and a last invocation {@code s}. Of two clusters, one has to go before the
- * other; A cannot go before B when something of B returned before something of A was invoked, which is
- * {@code B.f < A.s}. So A and B exclude each other exactly when {@code A.f < B.s} and {@code B.f < A.s}. Clusters with
- * {@code f < s} hold the time between for themselves, so these must not overlap; the others must not lie wholly within
- * one of these.
+ * <p>Every key is initially absent. A write with an unknown outcome counts only if its value was read. A rejected write
+ * may be retried. The verdict is {@link Verdict.Answer#UNKNOWN} for a history with {@link Kind#DELETE}, a value written
+ * twice, or a key that is both set and incremented; use {@link LinearizabilityChecker} for those.
  *
- * <p>A write of unknown outcome counts when somebody read its value, and is left out otherwise; one that was refused
- * may be tried again. A key is absent at first. Histories with {@link Kind#DELETE}, with a value written twice or with a
- * key that is set and incremented need {@link LinearizabilityChecker}; this one says so.
+ * <p>The algorithm is from Gibbons and Korach, "Testing Shared Memories", 1997. Unique values identify the write that
+ * each read observed. A write and its reads form a cluster that no other write may interrupt, with a first return
+ * {@code f} and a last invocation {@code s}. Cluster A cannot precede B if {@code B.f < A.s}, so the two conflict
+ * exactly when {@code A.f < B.s} and {@code B.f < A.s}. The intervals of clusters with {@code f < s} must therefore not
+ * overlap, and no other cluster may lie entirely within one.
  *
  * @since 0.1.0
  */
 public final class RegisterChecker implements Checker {
     private static final int NONE = -1;
 
-    /** A checker. */
+    /** Creates a checker. */
     public RegisterChecker() {}
 
     @Override
@@ -42,12 +39,12 @@ public final class RegisterChecker implements Checker {
                         .toList())
                 .run();
         return verdict.isPass()
-                ? Verdict.unknown("this checker knows no keys that are set and incremented, such as "
+                ? Verdict.unknown("RegisterChecker does not support keys that are both set and incremented, such as "
                         + mixed.iterator().next() + "; use LinearizabilityChecker with a model of both")
                 : verdict;
     }
 
-    /** The clusters of a history, in parallel arrays: one for each pair of a key and a value. */
+    /** The clusters of a history in parallel arrays, one per key and value. */
     private static final class Search {
         private final List<Operation> operations;
         private final Interner keys = new Interner();
@@ -80,17 +77,14 @@ public final class RegisterChecker implements Checker {
             return wrong == null ? Verdict.pass() : wrong;
         }
 
-        /**
-         * Numbers keys and values. Values of a key are in its group; that it is absent is alone in the group of the
-         * complement.
-         */
+        /** Numbers keys and values. A key's values are in group {@code key}, and its absence in group {@code ~key}. */
         private @Nullable Verdict collect() {
             for (int i = 0; i < valueOf.length; i++) {
                 Operation operation = operations.get(i);
                 valueOf[i] = NONE;
                 if (operation.kind() == Kind.DELETE) {
                     return Verdict.unknown(
-                            "this checker knows no deletes; use LinearizabilityChecker:\n  " + operation);
+                            "RegisterChecker does not support deletes; use LinearizabilityChecker:\n  " + operation);
                 }
                 boolean write = operation.kind() == Kind.WRITE && operation.argument() != null;
                 boolean reading = operation.kind() == Kind.READ && operation.outcome() == Outcome.OK;
@@ -133,7 +127,7 @@ public final class RegisterChecker implements Checker {
             return null;
         }
 
-        /** Whether it was certainly not done; a client may have tried it again. */
+        /** Returns true if the write definitely had no effect, so that a retry may repeat its value. */
         private boolean isRefused(int write) {
             return operations.get(write).outcome() == Outcome.FAIL;
         }
@@ -175,7 +169,7 @@ public final class RegisterChecker implements Checker {
                 read[cluster] = true;
                 if (!isAbsence(cluster)) {
                     if (writeOf[cluster] == NONE) {
-                        return Verdict.violation("a value was read that nobody wrote:", List.of(reading));
+                        return Verdict.violation("a value was read that was never written:", List.of(reading));
                     }
                     Operation write = operations.get(writeOf[cluster]);
                     if (isRefused(writeOf[cluster])) {
@@ -190,7 +184,7 @@ public final class RegisterChecker implements Checker {
             return null;
         }
 
-        /** Whether a cluster takes part: its write was done, or somebody saw it. */
+        /** Returns true if the cluster's write succeeded or was read. */
         private boolean counts(int cluster) {
             int write = writeOf[cluster];
             return read[cluster] || (write != NONE && operations.get(write).outcome() == Outcome.OK);
@@ -216,10 +210,7 @@ public final class RegisterChecker implements Checker {
             return sweep(order, taking);
         }
 
-        /**
-         * Goes through the zones of each key by their beginnings; {@code open} is the last one that holds its time for
-         * itself.
-         */
+        /** Scans each key's intervals by start time; {@code open} is the latest cluster with {@code f < s}. */
         private @Nullable Verdict sweep(int[] order, int taking) {
             int open = NONE;
             for (int i = 0; i < taking; i++) {
@@ -247,7 +238,7 @@ public final class RegisterChecker implements Checker {
             }
             witnesses.sort((one, other) -> Long.compare(one.invokedNs(), other.invokedNs()));
             return Verdict.violation(
-                    "key " + keys.text(keyOf(a)) + " is not linearizable: " + name(a) + " came back after " + name(b)
+                    "key " + keys.text(keyOf(a)) + " is not linearizable: " + name(a) + " reappeared after " + name(b)
                             + " had replaced it:",
                     witnesses);
         }

@@ -6,23 +6,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaced masters that win their slots back. Redis lets an operator do that without knowing:
- * {@code CLUSTER SETSLOT .. NODE}, which ends the move of a slot, and {@code CLUSTER BUMPEPOCH} give a master an epoch
- * that nobody voted for. One that has not heard yet that it was replaced is then as new as its successor, or newer; the
- * successor gives way, and what only he was told is gone. Without such an epoch a replaced master wins nothing back.
+ * Detects replaced masters that regain their slots. {@code CLUSTER SETSLOT .. NODE} and {@code CLUSTER BUMPEPOCH} give
+ * a master a new epoch without an election. If it has not yet learnt of its replacement, its epoch can match or exceed
+ * its successor's. The successor then steps down, and the writes that only the successor had are lost.
  */
 final class Returns {
     private final Scene scene;
-    /** Masters by name, as seen last, with the epochs that they owned slots with. */
+    /** Master name to its last observed configuration epoch. */
     private final Map<String, Long> reigning = new LinkedHashMap<>();
-    /** The last epoch that each node took without votes, by its name. */
+    /** Node name to the last epoch that it took without an election. */
     private final Map<String, Long> taken = new LinkedHashMap<>();
 
     Returns(Scene scene) {
         this.scene = scene;
     }
 
-    /** Adds those of which nobody was told yet; after each change. */
+    /** Adds newly detected successions to {@code known}. Called after each change. */
     void look(List<Living> nodes, List<Succession> known) {
         for (Living living : nodes) {
             taken.merge(living.name(), living.node().inside().takenEpoch(), Math::max);
@@ -36,7 +35,7 @@ final class Returns {
             Living master =
                     epoch == null ? null : Living.at(nodes, living.node().master());
             if (epoch == null || master == null) {
-                continue; // it follows somebody who is down: he will be seen
+                continue; // its master is down; check again later
             }
             reigning.remove(living.name());
             if (taken.getOrDefault(master.name(), 0L) >= epoch
@@ -52,7 +51,7 @@ final class Returns {
         }
     }
 
-    /** Who was promoted in the place of {@code master} since that came to reign; null when nobody was. */
+    /** Returns the replica that replaced {@code master} since that node's own promotion, or null. */
     private static @Nullable String successorOf(String master, List<Succession> known) {
         String successor = null;
         for (Succession succession : known) {

@@ -7,16 +7,17 @@ import io.clusterjar.RedisDeployment;
 import java.util.function.Supplier;
 
 /**
- * A deployment under observation, as invariants and checkers see it. Used by one thread at a time.
+ * The context in which invariants and checkers observe a deployment, such as a simulation run. A scene must be used by
+ * one thread at a time.
  *
  * @since 0.1.0
  */
 public interface Scene {
-    /** What is observed: a cluster, a standalone deployment or a Sentinel deployment. */
+    /** {@return the observed cluster, standalone deployment or Sentinel deployment} */
     RedisDeployment deployment();
 
     /**
-     * The cluster.
+     * {@return the observed cluster}
      *
      * @throws IllegalStateException if the deployment is not a cluster
      */
@@ -28,7 +29,7 @@ public interface Scene {
     }
 
     /**
-     * The standalone deployment.
+     * {@return the observed standalone deployment}
      *
      * @throws IllegalStateException if the deployment is a cluster or has sentinels
      */
@@ -40,7 +41,7 @@ public interface Scene {
     }
 
     /**
-     * Returns the Sentinel deployment.
+     * {@return the observed Sentinel deployment}
      *
      * @throws IllegalStateException if the deployment has no sentinels
      * @since 0.1.0
@@ -64,19 +65,29 @@ public interface Scene {
         return new IllegalStateException(accessor + " is not available because this is " + advice);
     }
 
-    /** Milliseconds of cluster time since the scene began. */
+    /** {@return the cluster time since the start of the scene, in milliseconds} */
     long nowMs();
 
     /**
-     * The one thing of this kind that all who take part share, such as a history that the workload writes and an
-     * invariant reads: made when it is first asked for, gone with the scene.
+     * Returns this scene's single instance of a type, and creates it on first use. Workloads and invariants use this to
+     * share state.
+     *
+     * @param <T> the type of the instance
+     * @param kind the class that identifies the instance
+     * @param make the factory for the first call
+     * @return the shared instance
      */
     <T> T shared(Class<T> kind, Supplier<T> make);
 
-    /** Lets a watch hear what happens in the nodes, as it happens, until the scene ends or nobody else holds it. */
+    /**
+     * Registers a listener for node events until the scene ends. Keep a reference to the listener, because the scene
+     * may hold it weakly.
+     *
+     * @param listener the listener
+     */
     void listen(ClusterListener listener);
 
-    /** The history that the workload writes and checkers read at the end, stamped by {@link #nowMs} in nanoseconds. */
+    /** {@return the scene's shared history} Its timestamps are {@link #nowMs} converted to nanoseconds. */
     default History history() {
         return shared(History.class, () -> new History(() -> nowMs() * 1_000_000));
     }

@@ -8,14 +8,14 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Watches over sentinels, and whom they make master. */
+/** Sentinel invariants. */
 final class Sentinels {
     private Sentinels() {}
 
-    /** What happens to one master in one epoch. */
+    /** One epoch of one monitored master. */
     private record Term(String master, long epoch) {}
 
-    /** What a sentinel does in one epoch about one master. */
+    /** One sentinel's vote in a term. */
     private record Ballot(String sentinel, String master, long epoch) {}
 
     static final class OneVote implements Invariant.Watch, ClusterListener {
@@ -39,7 +39,7 @@ final class Sentinels {
         }
     }
 
-    /** Terms that an operator began without asking anybody are nobody's win. */
+    /** Tracks the terms of forced failovers, which have no election. */
     private abstract static class Forced implements Invariant.Watch, ClusterListener {
         private final Set<Term> forced = new LinkedHashSet<>();
 
@@ -91,7 +91,7 @@ final class Sentinels {
             String former = promoted.put(term, address);
             if (former != null && !former.equals(address) && !wasForced(term)) {
                 throw new InvariantViolation(
-                        NAME, "epoch " + epoch + " of " + master + " made two masters: " + former + " and " + address);
+                        NAME, "epoch " + epoch + " of " + master + " promoted two replicas: " + former + " and " + address);
             }
         }
     }
@@ -99,7 +99,7 @@ final class Sentinels {
     static final class NoneOvertaken implements Invariant.Watch, ClusterListener {
         static final String NAME = "no-failover-is-overtaken";
 
-        /** Whom a sentinel has made master, and by which epoch. */
+        /** A replica that a sentinel promoted, with the epoch. */
         private record Promotion(String sentinel, String address, long epoch) {
             boolean isBy(String leader, String promoted) {
                 return sentinel.equals(leader) && address.equals(promoted);
@@ -127,8 +127,8 @@ final class Sentinels {
                 if (term.master().equals(master) && older.epoch() < epoch && older.isBy(node, address)) {
                     throw new InvariantViolation(
                             NAME,
-                            node + " ends its fail-over of epoch " + older.epoch() + " and takes " + address + " for "
-                                    + master + " by epoch " + epoch + ", which made " + newer.address() + " master");
+                            node + " completed its failover of epoch " + older.epoch() + " and announced " + address + " as "
+                                    + master + " with epoch " + epoch + ", which had promoted " + newer.address());
                 }
             });
         }
@@ -146,7 +146,7 @@ final class Sentinels {
             scene.listen(this);
         }
 
-        /** With a full or broken disk it may know less after its next start, as in Redis. */
+        /** As in Redis, a sentinel that could not save its configuration may restart with an older one. */
         @Override
         public void onEvent(String node, String event) {
             if (event.equals("config-not-saved")) {
@@ -162,7 +162,7 @@ final class Sentinels {
             if (former != null && former >= epoch) {
                 throw new InvariantViolation(
                         NAME,
-                        node + " takes " + address + " for " + master + " by epoch " + epoch + ", but knew of epoch "
+                        node + " switched " + master + " to " + address + " with epoch " + epoch + ", but already had epoch "
                                 + former);
             }
         }
@@ -190,12 +190,12 @@ final class Sentinels {
                 if (sentinel.masterOf(name).orElse(null) != master) {
                     throw new InvariantViolation(
                             NAME,
-                            sentinel.name() + " takes " + sentinel.masterOf(name) + " for " + name + ", others take "
+                            sentinel.name() + " reports " + sentinel.masterOf(name).map(String::valueOf).orElse("no node") + " as master of " + name + ", but other sentinels report "
                                     + master);
                 }
             }
             if (!master.isMaster()) {
-                throw new InvariantViolation(NAME, master + " is named for " + name + ", but is no master");
+                throw new InvariantViolation(NAME, master + " is reported as master of " + name + ", but is a replica");
             }
         }
     }

@@ -8,16 +8,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whether a set that is only added to keeps what it was given: every read has each member whose {@code SADD} was
- * acknowledged before the read began, and none that nobody added. Of a set that seems wrong and was also deleted it
- * says {@link Verdict.Answer#UNKNOWN}.
+ * A checker for grow-only sets. Every read must contain all members acknowledged before it began, and no member that
+ * was never added. If a set fails the check but was also deleted, the verdict is {@link Verdict.Answer#UNKNOWN}.
  *
  * @since 0.1.0
  */
 public final class SetChecker implements Checker {
     private static final int SHOWN = 8;
 
-    /** A checker. */
+    /** Creates a checker. */
     public SetChecker() {}
 
     @Override
@@ -51,7 +50,7 @@ public final class SetChecker implements Checker {
             Operation add = possible.get(member);
             if (add == null || read.precedes(add)) {
                 return Verdict.violation(
-                        "set " + read.key() + " has a member that nobody had added, \"" + member + "\":",
+                        "set " + read.key() + " has a member that had not been added, \"" + member + "\":",
                         add == null ? List.of(read) : List.of(read, add));
             }
         }

@@ -4,17 +4,15 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * That a node's data gave way to another's, at a time on the clock of the history: a replica was promoted in a master's
- * place, or a master came back without its data before anybody replaced it.
+ * An event that replaces a master's data: the promotion of a replica, or a restart of the master without data.
  *
- * @param atNs when
- * @param master the master that was replaced
- * @param successor who stands in its place: a replica, or the same node when it came back empty
- * @param offsetBytes how far the successor's data were; 0 when they were gone
- * @param history the replication id of the successor's data, before it branched; empty when it is not known
- * @param stoodStill for how long the master's process was paused about that time: time in which it could not find out
- *     that it was alone
- * @param byHand whether an operator ordered it: then the master may have been well, and the replica's data of any age
+ * @param atNs the time of the event on the history's clock
+ * @param master the name of the replaced master
+ * @param successor the name of the promoted replica, or of the master itself after an empty restart
+ * @param offsetBytes the successor's replication offset; 0 after an empty restart
+ * @param history the successor's replication ID before the promotion, or empty if unknown
+ * @param stoodStill how long the master was paused around the event, and thus unable to detect its isolation
+ * @param byHand true for a manual failover, where the master may be healthy and the replica's data of any age
  * @since 0.1.0
  */
 public record Succession(
@@ -25,7 +23,7 @@ public record Succession(
         String history,
         Duration stoodStill,
         boolean byHand) {
-    /** Checks that nothing is missing. */
+    /** Creates a succession. */
     public Succession {
         Objects.requireNonNull(history, "history");
         Objects.requireNonNull(master, "master");
@@ -34,8 +32,14 @@ public record Succession(
     }
 
     /**
-     * Creates a succession that no operator ordered.
+     * Creates a succession that is not a manual failover.
      *
+     * @param atNs the time of the event
+     * @param master the name of the replaced master
+     * @param successor the name of its successor
+     * @param offsetBytes the successor's replication offset
+     * @param history the successor's replication ID
+     * @param stoodStill how long the master was paused
      * @deprecated Use {@link #promotion}, {@link #emptyRestart} or the canonical constructor.
      * @since 0.1.0
      */
@@ -45,48 +49,71 @@ public record Succession(
         this(atNs, master, successor, offsetBytes, history, stoodStill, false);
     }
 
-    /** A replica was promoted. */
+    /**
+     * Creates the automatic promotion of a replica.
+     *
+     * @param atNs the time of the promotion
+     * @param master the name of the replaced master
+     * @param replica the name of the promoted replica
+     * @param offsetBytes the replica's replication offset
+     * @return the succession
+     */
     public static Succession promotion(long atNs, String master, String replica, long offsetBytes) {
         Objects.requireNonNull(master, "master");
         Objects.requireNonNull(replica, "replica");
         return new Succession(atNs, master, replica, offsetBytes, "", Duration.ZERO, false);
     }
 
-    /** A master came back without its data. */
+    /**
+     * Creates the restart of a master without its data.
+     *
+     * @param atNs the time of the restart
+     * @param master the name of the master
+     * @return the succession
+     */
     public static Succession emptyRestart(long atNs, String master) {
         Objects.requireNonNull(master, "master");
         return new Succession(atNs, master, master, 0, "", Duration.ZERO, false);
     }
 
-    /** The same, where the master's process was paused for so long about that time. */
+    /**
+     * Returns a copy with another pause duration.
+     *
+     * @param pause how long the master was paused around the event
+     * @return the modified copy
+     */
     public Succession withPause(Duration pause) {
         return new Succession(atNs, master, successor, offsetBytes, history, pause, byHand);
     }
 
-    /** The same, where the successor's data were of this history. */
+    /**
+     * Returns a copy with another replication ID.
+     *
+     * @param id the successor's replication ID before the promotion
+     * @return the modified copy
+     */
     public Succession withHistory(String id) {
         return new Succession(atNs, master, successor, offsetBytes, id, stoodStill, byHand);
     }
 
-    /** The same, ordered by an operator, as by {@code CLUSTER FAILOVER}. */
+    /** {@return a copy that is marked as a manual failover, as by {@code CLUSTER FAILOVER}} */
     public Succession orderedByHand() {
         return new Succession(atNs, master, successor, offsetBytes, history, stoodStill, true);
     }
 
     /**
-     * Whether the successor's data were not the master's: Redis lets a replica that has just come from another master
-     * stand for election with what it has of that one.
+     * Returns true if the replication IDs differ. Redis can elect a replica that still has a previous master's data.
      */
     boolean isOfAnotherHistory(String id) {
         return !id.isEmpty() && !history.isEmpty() && !id.equals(history);
     }
 
-    /** Whether the successor has what is at {@code offset} of the history {@code id}, as far as one can tell. */
+    /** Returns true if the successor appears to have the write at {@code offset} of replication ID {@code id}. */
     boolean has(long offset, String id) {
         return !isEmptyRestart() && !isOfAnotherHistory(id) && offset <= offsetBytes;
     }
 
-    /** Whether the master came back empty. */
+    /** {@return true if the master restarted without its data} */
     public boolean isEmptyRestart() {
         return master.equals(successor);
     }

@@ -4,27 +4,27 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a checker says of a history.
+ * The result of checking a history.
  *
- * @param answer whether the history is possible
- * @param explanation why not, or why nobody knows; in a few lines, for people. Empty for a pass
- * @param witnesses the operations that the explanation rests on, as few as can be
+ * @param answer whether the history is valid
+ * @param explanation a readable reason for a violation or an unknown answer; empty for a pass
+ * @param witnesses a small set of operations that demonstrates the violation
  * @since 0.1.0
  */
 public record Verdict(Answer answer, String explanation, List<Operation> witnesses) {
     private static final Verdict PASSED = new Verdict(Answer.PASS, "", List.of());
 
-    /** Whether a history is possible. */
+    /** The validity of a history. */
     public enum Answer {
-        /** A correct store could have answered so. */
+        /** A correct store could have produced the history. */
         PASS,
-        /** No correct store could have. */
+        /** No correct store could have produced the history. */
         VIOLATION,
-        /** The checker gave up before it knew. */
+        /** The checker reached its limit or does not support the history. */
         UNKNOWN
     }
 
-    /** A verdict. */
+    /** Creates a verdict with a copy of the list. */
     public Verdict {
         Objects.requireNonNull(answer, "answer");
         Objects.requireNonNull(explanation, "explanation");
@@ -32,12 +32,18 @@ public record Verdict(Answer answer, String explanation, List<Operation> witness
         witnesses = List.copyOf(witnesses);
     }
 
-    /** The history is possible. */
+    /** {@return the verdict for a valid history} */
     public static Verdict pass() {
         return PASSED;
     }
 
-    /** The history is not possible; the witnesses are shown below the explanation. */
+    /**
+     * Creates the verdict for an invalid history.
+     *
+     * @param explanation the reason, to which one line per witness is appended
+     * @param witnesses the operations that demonstrate the violation
+     * @return the verdict
+     */
     public static Verdict violation(String explanation, List<Operation> witnesses) {
         Objects.requireNonNull(explanation, "explanation");
         Objects.requireNonNull(witnesses, "witnesses");
@@ -48,26 +54,31 @@ public record Verdict(Answer answer, String explanation, List<Operation> witness
         return new Verdict(Answer.VIOLATION, text.toString(), witnesses);
     }
 
-    /** Nobody knows. */
+    /**
+     * Creates an inconclusive verdict.
+     *
+     * @param why the reason
+     * @return the verdict
+     */
     public static Verdict unknown(String why) {
         Objects.requireNonNull(why, "why");
         return new Verdict(Answer.UNKNOWN, why, List.of());
     }
 
-    /** Whether the history is possible. */
+    /** {@return true if the history is valid} */
     public boolean isPass() {
         return answer == Answer.PASS;
     }
 
-    /** Whether the history is certainly not possible. */
+    /** {@return true if the history is definitely invalid} */
     public boolean isViolation() {
         return answer == Answer.VIOLATION;
     }
 
     /**
-     * Returns when the history is possible.
+     * Asserts that the history is valid.
      *
-     * @throws AssertionError with the explanation when it is not, or when nobody knows
+     * @throws AssertionError with the explanation, if the answer is a violation or unknown
      */
     public void orThrow() {
         if (!isPass()) {

@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Writes that a test does with whatever client it likes, and which of those that were acknowledged are gone: with an
- * excuse that Redis' protocol has, or without.
+ * A record of the writes of any client, which reports the acknowledged writes that were lost and whether Redis'
+ * protocol permits each loss.
  *
  * <pre>{@code
  * WriteLedger ledger = WriteLedger.of(cluster, LossContract.of(Duration.ofSeconds(15)));
@@ -21,11 +21,12 @@ import java.util.Optional;
  * assertThat(ledger.report().inexcusable()).isEmpty();
  * }</pre>
  *
- * <p>Values, members and elements must be unique within a key, and nobody else may delete them. Any thread that may
- * wait can write; in a simulation these are the threads of the run.
+ * <p>Values, members and elements must be unique within a key, and must not be deleted. Any thread that may block can
+ * write; in a simulation, use the threads of the run. If a write throws, the ledger records an unknown outcome and
+ * rethrows the exception.
  *
- * <p>What a node held when it was started again is excused, whatever its disk keeps: that a node with an append-only
- * file loses nothing by a restart is for a test of its own.
+ * <p>Data that a node held before a restart may be lost, regardless of its persistence settings. Test AOF durability
+ * separately.
  *
  * @since 0.1.0
  */
@@ -39,9 +40,12 @@ public final class WriteLedger {
     }
 
     /**
-     * Begins to keep account of a deployment, in real time or virtual.
+     * Starts a ledger for a deployment in real or virtual time.
      *
-     * @throws IllegalArgumentException when it has sentinels: what these may lose is not known here
+     * @param deployment a cluster or standalone deployment
+     * @param contract the permitted losses
+     * @return the ledger
+     * @throws IllegalArgumentException if the deployment has sentinels
      */
     public static WriteLedger of(RedisDeployment deployment, LossContract contract) {
         Objects.requireNonNull(contract, "contract");
@@ -50,9 +54,12 @@ public final class WriteLedger {
     }
 
     /**
-     * Begins to keep account in a scene, such as the run of a simulation; it is in the scene's {@link Scene#history}.
+     * Starts a ledger that records into the {@link Scene#history} of a scene.
      *
-     * @throws IllegalArgumentException when its deployment has sentinels
+     * @param scene the scene, such as a simulation run
+     * @param contract the permitted losses
+     * @return the ledger
+     * @throws IllegalArgumentException if the deployment has sentinels
      */
     public static WriteLedger of(Scene scene, LossContract contract) {
         Objects.requireNonNull(contract, "contract");
@@ -60,17 +67,35 @@ public final class WriteLedger {
         return new WriteLedger(scene, contract);
     }
 
-    /** Runs {@code write}, which sets a string; what it throws leaves it open whether it was done. */
+    /**
+     * Runs and records a write that sets a string.
+     *
+     * @param key the key
+     * @param value the value
+     * @param write the client call that performs the write
+     */
     public void set(String key, String value, Runnable write) {
         write(Kind.WRITE, key, value, write);
     }
 
-    /** Runs {@code write}, which adds a member to a set; what it throws leaves it open whether it was done. */
+    /**
+     * Runs and records a write that adds a member to a set.
+     *
+     * @param key the key
+     * @param member the member
+     * @param write the client call that performs the write
+     */
     public void add(String key, String member, Runnable write) {
         write(Kind.ADD, key, member, write);
     }
 
-    /** Runs {@code write}, which appends an element to a list; what it throws leaves it open whether it was done. */
+    /**
+     * Runs and records a write that appends an element to a list.
+     *
+     * @param key the key
+     * @param element the element
+     * @param write the client call that performs the write
+     */
     public void append(String key, String element, Runnable write) {
         write(Kind.APPEND, key, element, write);
     }
@@ -86,9 +111,7 @@ public final class WriteLedger {
         receipt(kind, key, argument).ifPresentOrElse(receipt -> pending.ok(null, receipt), pending::unknown);
     }
 
-    /**
-     * Of the master that has it now. One that dies at once takes its answer with it: then nobody can judge the write.
-     */
+    /** Returns a receipt from the master that has the write, or empty if that master has already failed. */
     private Optional<Receipt> receipt(Kind kind, String key, String argument) {
         return Backstage.of(scene.deployment(), Launcher.class).query(() -> {
             losses.onChange();
@@ -109,21 +132,21 @@ public final class WriteLedger {
                 default -> argument.equals(Backstage.administer(node, "GET", key));
             };
         } catch (RedisErrorException other) {
-            return false; // it does not serve the key, or has something else there
+            return false; // the node does not serve the key, or the key has another type
         }
     }
 
     /**
-     * Reads what is left of all that was written, and judges what is gone. To be called when faults are healed and the
-     * deployment has converged.
+     * Reads all written keys and reports the lost writes. Call this after healing all faults and awaiting convergence.
      *
-     * @throws InvariantViolation when a key cannot be read
+     * @return the report
+     * @throws InvariantViolation if a key cannot be read
      */
     public LossReport report() {
         return losses.report();
     }
 
-    /** What was written, in the order in which it was. */
+    /** {@return all operations of the ledger's history in invocation order, including the reads of earlier reports} */
     public List<Operation> writes() {
         return scene.history().operations();
     }

@@ -1,6 +1,7 @@
 /**
- * What must hold while a cluster lives, and how it is watched; histories of what clients asked and were told, and
- * checkers that say whether a store could have answered so.
+ * Invariants, operation histories and consistency checkers.
+ *
+ * <p>This example checks that a failover loses no write that Redis guarantees to keep:
  *
  * <pre>{@code
  * try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
@@ -15,22 +16,20 @@
  *     cluster.healAll();
  *     cluster.await().fastForward().converged();
  *
- *     assertEquals(List.of(), ledger.report().inexcusable()); // nothing is gone that Redis promises to keep
+ *     assertEquals(List.of(), ledger.report().inexcusable()); // no guaranteed write was lost
  * }
  * }</pre>
  *
- * <p>Where to go on:
+ * <p>The main entry points are:
  *
  * <ul>
- *   <li>{@link io.clusterjar.check.WriteLedger} keeps account of writes, and tells which losses Redis' protocol
- *       excuses;
- *   <li>{@link io.clusterjar.check.History} records what clients ask and are told; a {@link
- *       io.clusterjar.check.Checker}, such as {@link io.clusterjar.check.RegisterChecker}, says whether that could be;
- *   <li>{@link io.clusterjar.check.Invariants} are what a {@link io.clusterjar.simulation.Simulation} watches.
+ *   <li>{@link io.clusterjar.check.WriteLedger} tracks writes and reports which losses the protocol permits.
+ *   <li>{@link io.clusterjar.check.History} records client operations for a {@link io.clusterjar.check.Checker}, such
+ *       as {@link io.clusterjar.check.RegisterChecker}.
+ *   <li>{@link io.clusterjar.check.Invariants} has the invariants for a {@link io.clusterjar.simulation.Simulation}.
  * </ul>
  *
- * <p>Knows the deployment and its nodes, not who runs them: a test may watch a live cluster as a simulation does, and
- * record a history of its own. Histories and their checkers are pure: no node, no network, no clock.
+ * <p>Ledgers and histories work in real time and in virtual time. Checkers need no deployment.
  */
 @NullMarked
 package io.clusterjar.check;

@@ -40,7 +40,7 @@ class CollectionCheckersTest {
                 ok(Kind.INCREMENT, "1", List.of("2"), 2, 3),
                 ok(Kind.COUNT, null, List.of("1"), 4, 5));
 
-        assertThat(verdict.explanation()).contains("lost 1 of what was acknowledged", "1 is not within 2 to 2");
+        assertThat(verdict.explanation()).contains("lost 1 in acknowledged increments", "1 is not within 2 to 2");
     }
 
     /** As clients record it, who cannot know that a {@code GET} is of a counter. */
@@ -51,7 +51,7 @@ class CollectionCheckersTest {
                 ok(Kind.INCREMENT, "1", List.of("2"), 2, 3),
                 ok(Kind.READ, null, List.of("1"), 4, 5));
 
-        assertThat(new CounterChecker().check(history).explanation()).contains("lost 1 of what was acknowledged");
+        assertThat(new CounterChecker().check(history).explanation()).contains("lost 1 in acknowledged increments");
         assertThat(new LinearizabilityChecker<>(Models.counter()).check(history).isViolation())
                 .isTrue();
     }
@@ -59,7 +59,7 @@ class CollectionCheckersTest {
     @Test
     void shouldSayNoWhenACounterCountsTooMuch() {
         assertThat(counter(ok(Kind.INCREMENT, "1", List.of("2"), 0, 1)).explanation())
-                .contains("counted 1 more than anybody asked for");
+                .contains("counted 1 more than was requested");
         assertThat(counter(
                                 Operation.failed("f", Kind.INCREMENT, "k", "1", 0, 1),
                                 ok(Kind.COUNT, null, List.of("1"), 2, 3))
@@ -109,7 +109,7 @@ class CollectionCheckersTest {
     void shouldSayNoWhenASetHasAPhantom() {
         assertThat(set(Operation.failed("f", Kind.ADD, "k", "a", 0, 1), ok(Kind.MEMBERS, null, List.of("a"), 4, 5))
                         .explanation())
-                .contains("nobody had added");
+                .contains("had not been added");
         assertThat(set(ok(Kind.MEMBERS, null, List.of("a"), 4, 5), ok(Kind.ADD, "a", 6, 7))
                         .isViolation())
                 .isTrue();
@@ -141,7 +141,7 @@ class CollectionCheckersTest {
         assertThat(list(a, ok(Kind.ELEMENTS, null, List.of("a", "a"), 2, 3)).explanation())
                 .contains("\"a\" twice");
         assertThat(list(a, ok(Kind.ELEMENTS, null, List.of("a", "x"), 2, 3)).explanation())
-                .contains("nobody had appended, \"x\"");
+                .contains("had not been appended, \"x\"");
     }
 
     @Test

@@ -133,7 +133,7 @@ class InvariantsSayNoTest {
 
         assertThatThrownBy(watch::onChange)
                 .isInstanceOf(InvariantViolation.class)
-                .hasToString("epochs-never-step-back: node-1's configEpoch went back from 7 to 1");
+                .hasToString("epochs-never-step-back: node-1's configEpoch decreased from 7 to 1");
     }
 
     @Test
@@ -184,7 +184,7 @@ class InvariantsSayNoTest {
         cluster.network().isolate(old);
         cluster.await().masterOf("b").isNot(old);
         cluster.clock().advance(Duration.ofSeconds(5));
-        assertDisagreement("node-2 and node-1 differ about the owners of slots");
+        assertDisagreement("node-2 and node-1 disagree about slot ownership");
     }
 
     @Test
@@ -202,7 +202,7 @@ class InvariantsSayNoTest {
         ClusterNode replica = cluster.replicaOf("b");
         cluster.network().partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION));
         master.execute("SET", "b", "v");
-        assertDisagreement(replica.name() + " holds other data than its master " + master.name());
+        assertDisagreement(replica.name() + " has different data from its master " + master.name());
         cluster.network().heal();
         cluster.await().converged();
         Invariants.allAgreeAtTheEnd().begin(stage).atEnd();

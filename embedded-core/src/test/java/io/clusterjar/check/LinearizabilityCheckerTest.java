@@ -67,7 +67,7 @@ class LinearizabilityCheckerTest {
         for (Model<?> model : List.of(Models.register(), Models.counter())) {
             Verdict verdict = new LinearizabilityChecker<>(model).check(right);
             assertThat(verdict.answer()).isEqualTo(Verdict.Answer.UNKNOWN);
-            assertThat(verdict.explanation()).contains("what this checker does not know");
+            assertThat(verdict.explanation()).contains("an operation that this checker does not support");
         }
         assertThat(new LinearizabilityChecker<>(new Both()).check(right).isPass())
                 .isTrue();
@@ -175,7 +175,7 @@ class LinearizabilityCheckerTest {
         Verdict verdict = new LinearizabilityChecker<>(Models.register(), 1000).check(History.of(operations));
 
         assertThat(verdict.answer()).isEqualTo(Verdict.Answer.UNKNOWN);
-        assertThat(verdict.explanation()).contains("gave up after 1000 steps");
+        assertThat(verdict.explanation()).contains("reached stepLimit=1000");
     }
 
     @Test

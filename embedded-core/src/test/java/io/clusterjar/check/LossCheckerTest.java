@@ -109,7 +109,7 @@ class LossCheckerTest {
         assertThat(report.window()).isEqualTo(Duration.ofSeconds(3));
         assertThat(report)
                 .hasToString(
-                        "lost 2 of 3 acknowledged writes, 0 without excuse, from 100.000 s to 103.000 s (3.000 s)");
+                        "lost 2 of 3 acknowledged writes, 0 unexcused, from 100.000 s to 103.000 s (3.000 s)");
     }
 
     @Test
@@ -118,7 +118,7 @@ class LossCheckerTest {
         members();
 
         assertThat(report(CONTRACT, promotion(116, "m", "r", 10)).verdict().explanation())
-                .contains("it was on r, which nobody replaced within the window", "SADD k \"a\"");
+                .contains("it was on r, which was not replaced within the loss window", "SADD k \"a\"");
     }
 
     @Test
@@ -344,7 +344,7 @@ class LossCheckerTest {
         try (EmbeddedSentinel redis = EmbeddedSentinel.builder().startStepped(1)) {
             assertThatThrownBy(() -> WriteLedger.of(redis, CONTRACT))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("not where sentinels promote");
+                    .hasMessageContaining("only for EmbeddedCluster and EmbeddedRedis");
         }
     }
 
@@ -427,14 +427,14 @@ class LossCheckerTest {
     void shouldRefuseWhenAContractHasTimesThatCannotBe() {
         assertThatThrownBy(() -> LossContract.of(Duration.ofSeconds(-1)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("nodeTimeout=PT-1S is not within zero to PT2400H");
+                .hasMessage("nodeTimeout=-1s must be between 0s and 100d");
         assertThatThrownBy(() -> LossContract.of(Duration.ofSeconds(Long.MAX_VALUE)))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> LossContract.of(Duration.ofSeconds(1)).withMaxLag(Duration.ofSeconds(-1)))
-                .hasMessage("maxLag=PT-1S is not within zero to PT2400H");
+                .hasMessage("maxLag=-1s must be between 0s and 100d");
         assertThatThrownBy(
                         () -> new LossContract(Duration.ofDays(1), 1001, Duration.ZERO, Duration.ZERO, Duration.ZERO))
-                .hasMessage("validityFactor=1001 is not within 0 to 1000");
+                .hasMessage("validityFactor=1001 must be between 0 and 1000");
         Duration longest = Duration.ofDays(100);
         assertThat(new LossContract(longest, 1000, longest, longest, longest).earliestBeforeNs())
                 .isPositive();

@@ -33,7 +33,7 @@ class RegisterCheckerTest {
         Verdict verdict = check(write("a", "1", 0, 1), write("a", "2", 2, 3), read("b", "1", 4, 5));
 
         assertThat(verdict.isViolation()).isTrue();
-        assertThat(verdict.explanation()).contains("key k is not linearizable", "\"1\" came back after \"2\"");
+        assertThat(verdict.explanation()).contains("key k is not linearizable", "\"1\" reappeared after \"2\"");
         assertThat(verdict.witnesses()).hasSize(3);
     }
 
@@ -56,12 +56,12 @@ class RegisterCheckerTest {
         Verdict verdict = check(write("a", "1", 0, 1), read("b", null, 2, 3));
 
         assertThat(verdict.isViolation()).isTrue();
-        assertThat(verdict.explanation()).contains("absence came back after \"1\"");
+        assertThat(verdict.explanation()).contains("absence reappeared after \"1\"");
     }
 
     @Test
     void shouldSayNoWhenNobodyWroteWhatWasRead() {
-        assertThat(check(read("b", "7", 2, 3)).explanation()).contains("nobody wrote");
+        assertThat(check(read("b", "7", 2, 3)).explanation()).contains("was never written");
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-/** The recipes of docs/guides/recipes.md: they stand there as they are run here, over TCP and in virtual time. */
+/** Runs the recipes of docs/guides/recipes.md over TCP and in virtual time, and compares them with the page. */
 @Tag("once")
 class CookbookTest {
     private static final Path MODULE = Path.of("").toAbsolutePath();
@@ -72,7 +72,7 @@ class CookbookTest {
         return Files.readString(MODULE.resolve("src/test/java/io/clusterjar/readme/" + test + ".java"));
     }
 
-    /** What a real client lives through. */
+    /** The recipes in real time. */
     @Nested
     @RedisCluster(replicas = 1)
     class OverTcp {
@@ -168,7 +168,7 @@ class CookbookTest {
         }
     }
 
-    /** The same from seeds. */
+    /** The recipes in simulations. */
     @Nested
     class InVirtualTime {
         @SimulatedCluster(seeds = "1..3")

@@ -15,23 +15,23 @@ import org.redisson.config.Config;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 
-/** What docs/guides/client-configuration.md shows, word for word; {@link OwnClientsTest} takes each through a fail-over. */
+/** The clients of docs/guides/client-configuration.md. {@link OwnClientsTest} tests each in a failover. */
 final class OwnClients {
     private OwnClients() {}
 
-    @SuppressWarnings("deprecation") // The newest have these triggers on by themselves.
+    @SuppressWarnings("deprecation") // Lettuce 7 enables the triggers by default.
     static RedisClusterClient lettuce(EmbeddedCluster cluster) {
         ClusterTopologyRefreshOptions refresh = ClusterTopologyRefreshOptions.builder()
-                .enableAllAdaptiveRefreshTriggers() // look again after MOVED, ASK and lost connections
-                .adaptiveRefreshTriggersTimeout(Duration.ofSeconds(1)) // but not more often than this
-                .enablePeriodicRefresh(Duration.ofSeconds(5)) // a master that says nothing triggers nothing
+                .enableAllAdaptiveRefreshTriggers() // refresh after MOVED, ASK and reconnects
+                .adaptiveRefreshTriggersTimeout(Duration.ofSeconds(1)) // at most once a second
+                .enablePeriodicRefresh(Duration.ofSeconds(5)) // an unresponsive master fires no trigger
                 .build();
         RedisClusterClient client = RedisClusterClient.create(cluster.addresses().stream()
                 .map(it -> RedisURI.create("redis://" + it))
                 .toList());
         client.setOptions(ClusterClientOptions.builder()
                 .topologyRefreshOptions(refresh)
-                .timeoutOptions(TimeoutOptions.enabled(Duration.ofSeconds(2))) // else 60 s for a node that is gone
+                .timeoutOptions(TimeoutOptions.enabled(Duration.ofSeconds(2))) // the default is 60s
                 .socketOptions(SocketOptions.builder()
                         .connectTimeout(Duration.ofSeconds(1))
                         .build())
@@ -44,10 +44,10 @@ final class OwnClients {
                 .nodes(cluster.addresses().stream().map(HostAndPort::from).collect(Collectors.toSet()))
                 .clientConfig(DefaultJedisClientConfig.builder()
                         .connectionTimeoutMillis(1_000)
-                        .socketTimeoutMillis(1_000) // each attempt at a node that is gone takes this long
+                        .socketTimeoutMillis(1_000) // the cost of each attempt on an unresponsive node
                         .build())
-                .maxAttempts(10) // the default of 5 is over before a replica is elected
-                .maxTotalRetriesDuration(Duration.ofSeconds(20)) // longer than the node timeout and an election
+                .maxAttempts(10) // the default of 5 runs out before the election
+                .maxTotalRetriesDuration(Duration.ofSeconds(20)) // node timeout plus election
                 .build();
     }
 
@@ -56,7 +56,7 @@ final class OwnClients {
         config.useClusterServers()
                 .addNodeAddress(
                         cluster.addresses().stream().map(it -> "redis://" + it).toArray(String[]::new))
-                .setScanInterval(1_000) // how often it looks who is master; 5 s by default
+                .setScanInterval(1_000) // topology refresh; the default is 5s
                 .setTimeout(1_000)
                 .setRetryAttempts(10);
         return Redisson.create(config);

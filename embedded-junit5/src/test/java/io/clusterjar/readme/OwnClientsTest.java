@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.redisson.api.RBucket;
 import org.redisson.api.RedissonClient;
 
-/** Clients as docs/guides/client-configuration.md sets them up get over the loss of a master. */
+/** Checks that the clients of docs/guides/client-configuration.md recover from the loss of a master. */
 @RedisCluster(replicas = 1)
 class OwnClientsTest {
     private static final String KEY = "cart:42";

@@ -16,11 +16,11 @@ class StockTest {
     @Test
     void shouldSellTwiceWhenTheReplyIsLost(EmbeddedCluster cluster, RedisClusterClient jedis, Journal journal) {
         jedis.set("stock", "5");
-        cluster.when(command("DECR").key("stock").nth(1)).dropConnection(BEFORE_REPLY); // done, but nobody knows
+        cluster.when(command("DECR").key("stock").nth(1)).dropConnection(BEFORE_REPLY); // executed, reply lost
 
         jedis.decr("stock");
 
-        assertThat(journal).received("DECR").onKey("stock").times(2); // Jedis has asked again
+        assertThat(journal).received("DECR").onKey("stock").times(2); // Jedis retried
         assertEquals("3", jedis.get("stock"));
     }
 }
