@@ -60,7 +60,7 @@ class PackagePagesTest {
             cluster.healAll();
             cluster.await().fastForward().converged();
 
-            assertEquals(List.of(), ledger.report().inexcusable()); // nothing is gone that Redis promises to keep
+            assertEquals(List.of(), ledger.report().inexcusable()); // no guaranteed write was lost
         }
     }
 

@@ -78,8 +78,7 @@ final class ByKey {
             Operation other = strange.get(operations.get(0).key());
             if (verdict.isViolation() && other != null) {
                 verdict = Verdict.unknown(
-                        "the key was also modified by an operation that this checker does not support:\n  "
-                                + other);
+                        "the key was also modified by an operation that this checker does not support:\n  " + other);
             }
             if (verdict.isViolation()) {
                 return verdict;

@@ -38,8 +38,8 @@ public final class ListChecker implements Checker {
             if (operation.kind() == Kind.APPEND && element != null && operation.outcome() != Outcome.FAIL) {
                 Operation former = appends.put(element, operation);
                 if (former != null) {
-                    return Verdict.unknown("an element was appended twice; ListChecker requires unique elements:\n  " + former
-                            + "\n  " + operation);
+                    return Verdict.unknown("an element was appended twice; ListChecker requires unique elements:\n  "
+                            + former + "\n  " + operation);
                 }
             }
         }
@@ -75,8 +75,8 @@ public final class ListChecker implements Checker {
             }
             if (latest != null && append.precedes(latest)) {
                 return Verdict.violation(
-                        "list " + read.key() + " is out of order: \"" + latest.argument() + "\" precedes \""
-                                + element + "\", which was acknowledged before the other append began:",
+                        "list " + read.key() + " is out of order: \"" + latest.argument() + "\" precedes \"" + element
+                                + "\", which was acknowledged before the other append began:",
                         List.of(append, latest, read));
             }
             if (latest == null || append.invokedNs() > latest.invokedNs()) {

@@ -46,7 +46,8 @@ public record LossContract(
 
     private static void check(String name, Duration time) {
         if (time.isNegative() || time.compareTo(MAX_TIME) > 0) {
-            throw new IllegalArgumentException(name + "=" + Durations.format(time) + " must be between 0s and " + Durations.format(MAX_TIME));
+            throw new IllegalArgumentException(
+                    name + "=" + Durations.format(time) + " must be between 0s and " + Durations.format(MAX_TIME));
         }
     }
 

@@ -60,8 +60,8 @@ public record LossReport(int acknowledged, List<Loss> lost) {
             return Verdict.pass();
         }
         return Verdict.violation(
-                wrong.size() + " acknowledged writes were lost in violation of the loss contract (" + this + "); the first: "
-                        + wrong.get(0).reason() + ":",
+                wrong.size() + " acknowledged writes were lost in violation of the loss contract (" + this
+                        + "); the first: " + wrong.get(0).reason() + ":",
                 wrong.stream().limit(SHOWN).map(Loss::write).toList());
     }
 

@@ -166,7 +166,8 @@ final class LostWrites implements Invariant.Watch, ClusterListener {
         Optional<ClusterNode> master = deployment instanceof EmbeddedRedis // clients use the first running master
                 ? deployment.masters().stream().findFirst()
                 : deployment.findMasterOf(key);
-        ClusterNode owner = master.orElseThrow(() -> new InvariantViolation(NAME, "no running master serves key " + key));
+        ClusterNode owner =
+                master.orElseThrow(() -> new InvariantViolation(NAME, "no running master serves key " + key));
         try {
             Object reply =
                     switch (kind) {

@@ -91,7 +91,8 @@ final class Sentinels {
             String former = promoted.put(term, address);
             if (former != null && !former.equals(address) && !wasForced(term)) {
                 throw new InvariantViolation(
-                        NAME, "epoch " + epoch + " of " + master + " promoted two replicas: " + former + " and " + address);
+                        NAME,
+                        "epoch " + epoch + " of " + master + " promoted two replicas: " + former + " and " + address);
             }
         }
     }
@@ -127,8 +128,9 @@ final class Sentinels {
                 if (term.master().equals(master) && older.epoch() < epoch && older.isBy(node, address)) {
                     throw new InvariantViolation(
                             NAME,
-                            node + " completed its failover of epoch " + older.epoch() + " and announced " + address + " as "
-                                    + master + " with epoch " + epoch + ", which had promoted " + newer.address());
+                            node + " completed its failover of epoch " + older.epoch() + " and announced " + address
+                                    + " as " + master + " with epoch " + epoch + ", which had promoted "
+                                    + newer.address());
                 }
             });
         }
@@ -162,8 +164,8 @@ final class Sentinels {
             if (former != null && former >= epoch) {
                 throw new InvariantViolation(
                         NAME,
-                        node + " switched " + master + " to " + address + " with epoch " + epoch + ", but already had epoch "
-                                + former);
+                        node + " switched " + master + " to " + address + " with epoch " + epoch
+                                + ", but already had epoch " + former);
             }
         }
     }
@@ -190,8 +192,11 @@ final class Sentinels {
                 if (sentinel.masterOf(name).orElse(null) != master) {
                     throw new InvariantViolation(
                             NAME,
-                            sentinel.name() + " reports " + sentinel.masterOf(name).map(String::valueOf).orElse("no node") + " as master of " + name + ", but other sentinels report "
-                                    + master);
+                            sentinel.name() + " reports "
+                                    + sentinel.masterOf(name)
+                                            .map(String::valueOf)
+                                            .orElse("no node") + " as master of " + name
+                                    + ", but other sentinels report " + master);
                 }
             }
             if (!master.isMaster()) {

@@ -108,8 +108,7 @@ class LossCheckerTest {
         assertThat(report.lost()).hasSize(2);
         assertThat(report.window()).isEqualTo(Duration.ofSeconds(3));
         assertThat(report)
-                .hasToString(
-                        "lost 2 of 3 acknowledged writes, 0 unexcused, from 100.000 s to 103.000 s (3.000 s)");
+                .hasToString("lost 2 of 3 acknowledged writes, 0 unexcused, from 100.000 s to 103.000 s (3.000 s)");
     }
 
     @Test
