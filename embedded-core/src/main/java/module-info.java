@@ -1,16 +1,16 @@
 /**
- * A Redis Cluster inside the JVM, and what a test does to it.
+ * An embedded Redis for tests, with fault injection and deterministic simulation.
  *
- * <p>{@link io.clusterjar} is where to begin. Packages that are not exported are nobody's to rely on: they change with
- * any version.
+ * <p>Start with {@link io.clusterjar}. Packages that are not exported to all modules are internal and can change in any
+ * version.
  */
 @SuppressWarnings({"module", "requires-automatic"
-}) // the friends below are compiled later; Agrona has a name, but no descriptor
+}) // qualified exports name modules built later; Agrona is an automatic module
 module io.clusterjar.core {
     requires org.agrona;
     requires org.jctools.core.jdk11;
     requires static transitive org.jspecify;
-    requires static org.snakeyaml.engine; // for who reads a nutcracker.yml
+    requires static org.snakeyaml.engine; // only to read nutcracker.yml
 
     uses io.clusterjar.persistence.BlobStoreProvider;
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way behind the scenes, for the rooms above: simulation and checkers. What is reached here may change with any
- * version; tests of applications have no need of it.
+ * Access to internals for the simulation, the checkers and the framework integrations. It can change in any version and
+ * is not intended for application tests.
  *
  * @since 0.1.0
  */
@@ -20,9 +20,9 @@ public final class Backstage {
     private Backstage() {}
 
     /**
-     * What a deployment stands on.
+     * Returns the internal launcher of a deployment.
      *
-     * @param type of a room that is not exported: the deployment's {@code Launcher}
+     * @param type the internal {@code Launcher} class
      */
     public static <T> T of(RedisDeployment deployment, Class<T> type) {
         Objects.requireNonNull(deployment, "deployment");
@@ -31,9 +31,9 @@ public final class Backstage {
     }
 
     /**
-     * What a node stands on.
+     * Returns the internal state of a node.
      *
-     * @param type of a room that is not exported: the {@code Member} that the node lives at
+     * @param type the internal {@code Member} class
      */
     public static <T> T of(ClusterNode node, Class<T> type) {
         Objects.requireNonNull(node, "node");
@@ -71,34 +71,36 @@ public final class Backstage {
         return node.isRunning() && !deployment.network().separates(client, node.name());
     }
 
-    /** Whether a node is down though no fault in force ended it. */
+    /** Returns true if the node is down and no active crash fault stopped it. */
     public static boolean endedByItself(ServerNode node) {
         Objects.requireNonNull(node, "node");
         return node.state() == NodeState.DOWN
                 && node.deployment().nodeFaults().find(NodeFault.Kind.CRASH, node) == null;
     }
 
-    /** Whether a node is down because of what was planned for requests, and nobody has started it since. */
+    /** Returns true if the request fault crashed the node and the node has not been restarted since. */
     public static boolean hasKilled(RequestFault fault, ClusterNode node) {
         Objects.requireNonNull(fault, "fault");
         Objects.requireNonNull(node, "node");
         return fault instanceof PlannedFault planned && planned.set().hasKilled(node.member());
     }
 
-    /** How many faults of the network have begun since the start, {@link RedisDeployment#reset} or not. */
+    /**
+     * Returns the number of network faults injected since the start. {@link RedisDeployment#reset} does not clear it.
+     */
     public static long faultsBegun(RedisDeployment deployment) {
         Objects.requireNonNull(deployment, "deployment");
         return deployment.launcher().recorder().faultsBegun();
     }
 
-    /** Whether a node of a cluster, which is up, knows one of that id. */
+    /** Returns true if a running cluster node knows the node with the given ID. */
     public static boolean knows(ClusterNode node, String id) {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(node, "node");
         return node.deployment().query(() -> node.member().node().inside().knows(id));
     }
 
-    /** Whether a running master owns a slot that holds keys and is not on the move. */
+    /** Returns true if a running master owns the slot, and the slot contains keys and is not being migrated. */
     public static boolean mayLeave(ClusterNode master, int slot) {
         Objects.requireNonNull(master, "master");
         NodeInside inside = master.member().node().inside();
@@ -107,14 +109,14 @@ public final class Backstage {
                 && !inside.openSlots().get(slot);
     }
 
-    /** The {@code MIGRATE} that hands keys to a node, with the password that nodes tell each other. */
+    /** Returns the {@code MIGRATE} command that moves keys to the target, including the credentials for replication. */
     public static byte[][] migration(ClusterNode target, List<byte[]> keys) {
         Objects.requireNonNull(keys, "keys");
         Objects.requireNonNull(target, "target");
         return SlotMover.migration(target, keys);
     }
 
-    /** The value that a node's parameter has after each start. */
+    /** Returns the value that a configuration parameter has whenever the node starts. */
     public static String firstParameter(ClusterNode node, String name) {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(node, "node");
@@ -122,32 +124,32 @@ public final class Backstage {
     }
 
     /**
-     * What a whole run was told by a system property, or else by the environment variable of that name, in capitals and
-     * with {@code _} for other signs: build tools that keep properties from tests hand that on.
+     * Returns the value of a system property, or else of the corresponding environment variable. The variable's name is
+     * in upper case, with {@code _} for each character other than a letter or digit.
      */
     public static Optional<String> setting(String property) {
         Objects.requireNonNull(property, "property");
         return Optional.ofNullable(Setting.find(property));
     }
 
-    /** Whether a deployment that was not told its engine runs on servers that are not its own. */
+    /** Returns true if the default engine is {@link NodeEngine#EXTERNAL}. */
     public static boolean isExternalByDefault() {
         return EngineChoice.NONE.now() == NodeEngine.EXTERNAL;
     }
 
-    /** Whether the system property {@value Timeline#DIRECTORY_PROPERTY} lets what failed leave files. */
+    /** Returns false if the system property {@value Timeline#DIRECTORY_PROPERTY} disables failure reports. */
     public static boolean wantsReports() {
         return Timeline.wantedDirectory().isPresent();
     }
 
     /**
-     * Writes the timeline of something that failed where such files belong: into the directory that the system property
-     * {@value Timeline#DIRECTORY_PROPERTY} names, else {@link Timeline#reportDirectory}.
+     * Writes the timeline of a failed test to the directory in the system property
+     * {@value Timeline#DIRECTORY_PROPERTY}, or else to {@link Timeline#reportDirectory}.
      *
-     * @param folder in that directory, by custom the name of a class
-     * @param file without an extension; characters that are not for file names are replaced
-     * @return the files
-     * @throws java.io.UncheckedIOException when they cannot be written
+     * @param folder the subdirectory, usually the name of the test class
+     * @param file the file name without extension; invalid characters are replaced
+     * @return the paths of the HTML and JSON Lines files
+     * @throws java.io.UncheckedIOException if the files cannot be written
      */
     public static List<String> writeReport(Timeline timeline, String folder, String file) {
         Objects.requireNonNull(file, "file");
@@ -161,7 +163,7 @@ public final class Backstage {
         return List.of(page, page.replaceFirst("\\.html$", ".jsonl"));
     }
 
-    /** The running master of a slot, if there is one. */
+    /** Returns the running master of a slot, or empty if there is none. */
     public static Optional<ClusterNode> findMasterOfSlot(RedisDeployment deployment, int slot) {
         Objects.requireNonNull(deployment, "deployment");
         ClusterNode owner = deployment.query(() -> deployment.masterOfSlotOrNull(slot));

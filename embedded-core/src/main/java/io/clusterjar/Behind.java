@@ -6,7 +6,7 @@ import io.clusterjar.runtime.WorldClosedException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Calls what is behind the front, and gives what cannot be done there a name that users know. */
+/** Calls internal code and translates its exceptions to public types. */
 final class Behind {
     private Behind() {}
 
@@ -25,7 +25,7 @@ final class Behind {
         }
     }
 
-    /** What cannot be done, by the name that users know; for calls that are too many to make an object for each. */
+    /** Translates an internal exception. Frequent calls use this directly to avoid allocating a lambda. */
     static ClusterjarException named(IllegalStateException failure) {
         if (failure instanceof ClusterjarException known) {
             return known;
@@ -39,7 +39,7 @@ final class Behind {
                 : new ClusterjarException(message, failure);
     }
 
-    /** Does something while all nodes stand still. */
+    /** Runs an action while all nodes are suspended. */
     static void atSafepoint(Launcher launcher, Runnable action) {
         run(() -> launcher.atSafepoint(action));
     }

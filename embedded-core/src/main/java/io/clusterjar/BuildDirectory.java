@@ -11,17 +11,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where a build keeps what it makes, told by where its classes are: {@code target/test-classes} of Maven and sbt,
- * {@code build/classes/java/test} of Gradle, {@code out/test/module} of IntelliJ, {@code bin/test} of Eclipse, wherever
- * the first two have their first part.
+ * Derives the build output directory from a class directory: {@code target/test-classes} (Maven, sbt),
+ * {@code build/classes/java/test} (Gradle), {@code out/test/module} (IntelliJ) or {@code bin/test} (Eclipse). The Maven
+ * and Gradle directories may have been renamed or moved.
  */
 final class BuildDirectory {
-    /** How far above a directory of classes the name is that tells the build. */
+    /** Number of path elements to inspect, from the class directory upwards. */
     private static final int LEVELS = 3;
 
     private BuildDirectory() {}
 
-    /** The one whose build made a class, if that can be told. */
+    /** Returns the build directory that contains a class, if it can be determined. */
     static Optional<Path> of(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         if (source == null || source.getLocation() == null) {
@@ -30,11 +30,11 @@ final class BuildDirectory {
         try {
             return above(Path.of(source.getLocation().toURI()));
         } catch (URISyntaxException | RuntimeException e) {
-            return Optional.empty(); // from a loader whose places are no files
+            return Optional.empty(); // the class was not loaded from a file
         }
     }
 
-    /** The one of the first classes on the class path that some build made: builds put those of the tests first. */
+    /** Returns the first build directory on the class path. Build tools put test classes first. */
     static Optional<Path> ofClassPath() {
         return Stream.of(System.getProperty("java.class.path", "").split(Pattern.quote(File.pathSeparator)))
                 .flatMap(entry -> path(entry).stream())

@@ -5,24 +5,25 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * A directory of this machine, as {@link Storage#directory}, for nodes that hold more than the heap does: values that were
- * not used for long are in files there, which <a href="https://github.com/OpenHFT/Chronicle-Map">Chronicle Map</a> maps
- * into memory. Clients see no difference, but that {@code OBJECT ENCODING} may tell another form of a value that was
- * there. Keys, and when they expire, stay on the heap: some 50 bytes and the key's own for each.
+ * Directory storage for data sets larger than the heap. The least recently used values are moved to files that
+ * <a href="https://github.com/OpenHFT/Chronicle-Map">Chronicle Map</a> maps into memory. This is transparent to
+ * clients, except that {@code OBJECT ENCODING} can differ for a value that was moved. Keys and TTLs stay on the heap,
+ * at about 50 bytes per key plus the key's length.
  *
  * <pre>{@code
  * EmbeddedRedis.builder().storage(ChronicleStorage.at(directory).expecting(1_000_000, 500)).start();
  * }</pre>
  *
- * <p>Nodes keep an append-only file there, unless {@code appendonly} is said to be {@code no}. One that ended in order
- * opens at once: no value is looked at. One that was killed opens from its last checkpoint and the end of the log;
- * what {@code appendfsync} promises holds. Without the log it comes back as it was when it was saved last, or ended in
- * order, whatever its master has sent since.
+ * <p>AOF is enabled unless {@code appendonly} is set to {@code no}. After a clean shutdown, a node starts without
+ * reading any value. After a crash, it recovers from the last checkpoint and the rest of the AOF, with the guarantees
+ * of {@code appendfsync}. Without AOF it recovers the state of its last save or clean shutdown, regardless of what its
+ * master sent later.
  *
- * <p>It needs {@code io.clusterjar:clusterjar-chronicle} on the class path, a JDK, and flags of the JVM; whoever starts
- * without them is told which. Where neither disk nor heap has room for values, writes are answered by {@code OOM} errors.
+ * <p>This storage requires {@code io.clusterjar:clusterjar-chronicle} on the class path, a JDK, and JVM flags. If flags
+ * are missing, the start fails with a message that lists them. When both disk and heap are full, writes fail with
+ * {@code OOM} errors.
  *
- * <p>Immutable; any thread may use it.
+ * <p>Instances are immutable and thread-safe.
  *
  * @since 0.1.0
  */
@@ -41,7 +42,7 @@ public final class ChronicleStorage extends Storage {
         this.disks = disks;
     }
 
-    /** A directory, which is created when missing: each node has a sub-directory. */
+    /** Returns storage in the given directory, which is created if missing. Each node uses a subdirectory. */
     public static ChronicleStorage at(Path directory) {
         Objects.requireNonNull(directory, "directory");
         return new ChronicleStorage(
@@ -49,11 +50,11 @@ public final class ChronicleStorage extends Storage {
     }
 
     /**
-     * Says what to expect of each node, so that its files are made for it: a million values of 256 bytes unless said
-     * otherwise. There may be more, and longer ones; it costs some speed and space when that is far off.
+     * Returns a copy whose files are sized for the expected data of each node. The default is one million values of 256
+     * bytes. This is not a limit, but a poor estimate costs speed and space.
      *
-     * @param entries how many values of more than 64 bytes, 1 or more
-     * @param averageBytes how long these are on average, 1 to 512 MB
+     * @param entries the number of values longer than 64 bytes, 1 to 2<sup>40</sup>
+     * @param averageBytes their average length, 1 byte to 512 MB
      */
     public ChronicleStorage expecting(long entries, int averageBytes) {
         if (entries < 1 || entries > MAX_ENTRIES) {
@@ -68,30 +69,30 @@ public final class ChronicleStorage extends Storage {
     }
 
     /**
-     * Says how much of each node's values may be on the heap: those that were used last. An eighth of the heap unless
-     * said otherwise, and no more than 64 MB. More is quicker where collections are used again and again; a node opens
-     * the sooner the less it is.
+     * Returns a copy with the given heap budget for each node's most recently used values. The default is an eighth of
+     * the heap, at most 64 MB. A larger budget speeds up repeated access to collections; a smaller one shortens the
+     * start.
      *
-     * @param bytes 1 MB or more
+     * @param bytes at least 1 MB
      */
     public ChronicleStorage onHeap(long bytes) {
         if (bytes < LEAST_BYTES) {
-            throw new IllegalArgumentException("bytes=" + bytes + " is not " + LEAST_BYTES + " or more");
+            throw new IllegalArgumentException("bytes=" + bytes + " must be at least " + LEAST_BYTES);
         }
         return new ChronicleStorage(
                 new RoomyDisks(disks.path(), disks.entries(), disks.averageBytes(), bytes, disks.tailBytes()));
     }
 
     /**
-     * Says by how much the log grows, and by a quarter of what it was, before a node makes another checkpoint: 64 MB
-     * unless said otherwise. A node that was killed does again what the log says since then. It stands still while it
-     * makes one, some 50 ms for a million keys.
+     * Returns a copy with the given checkpoint interval. A node writes a checkpoint when its AOF has grown by this
+     * amount and by a quarter of its previous size. The default is 64 MB. After a crash, the node replays the AOF from
+     * the last checkpoint. A checkpoint blocks the node for about 50 ms per million keys.
      *
-     * @param logBytes 1 MB or more
+     * @param logBytes at least 1 MB
      */
     public ChronicleStorage checkpointEvery(long logBytes) {
         if (logBytes < LEAST_BYTES) {
-            throw new IllegalArgumentException("logBytes=" + logBytes + " is not " + LEAST_BYTES + " or more");
+            throw new IllegalArgumentException("logBytes=" + logBytes + " must be at least " + LEAST_BYTES);
         }
         return new ChronicleStorage(
                 new RoomyDisks(disks.path(), disks.entries(), disks.averageBytes(), disks.heapBytes(), logBytes));

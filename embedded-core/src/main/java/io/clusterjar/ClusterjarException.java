@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 public class ClusterjarException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    /** Says what cannot be done, and how things stand. */
+    /** Creates an exception with a message. */
     protected ClusterjarException(String message) {
         this(message, null);
     }
 
-    /** Says what cannot be done, and what was the cause. */
+    /** Creates an exception with a message and an optional cause. */
     protected ClusterjarException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

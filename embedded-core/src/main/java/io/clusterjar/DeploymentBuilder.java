@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a cluster and a standalone deployment can both be told.
+ * The options common to cluster, standalone and Sentinel deployments. Builders are not thread-safe. A method throws
+ * {@link IllegalArgumentException} if its argument is outside the documented range.
  *
- * @param <B> the builder itself
+ * @param <B> the concrete builder type
  * @since 0.1.0
  */
 public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
@@ -24,7 +25,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     private static final int MAX_EVENT_LOOPS = 64;
     private static final Map<String, String> SAID_OTHERWISE = Map.of(
             "port", "use port(..) or ports(..)",
-            "tls-port", "use tls(), and port(..) or ports(..); CONFIG SET of a running node opens a second port",
+            "tls-port", "use tls(), and port(..) or ports(..); to open a second port, use CONFIG SET on a running node",
             "cluster-enabled", "use EmbeddedCluster for yes and EmbeddedRedis for no");
 
     private final ServerConfig config = new ServerConfig();
@@ -48,26 +49,25 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     abstract B self();
 
     /**
-     * What it has been told by now; what it is told later does not change that.
+     * Returns an immutable snapshot of the current options.
      *
-     * @throws IllegalArgumentException when what it was told does not go together, such as three ports for six nodes
+     * @throws IllegalArgumentException if options conflict, such as three ports for six nodes
      */
     public abstract DeploymentSpec spec();
 
     /**
-     * Sets a parameter of every node, under the name that {@code CONFIG GET} knows it by.
+     * Sets a Redis configuration parameter on every node. Names are those of {@code CONFIG GET}.
      *
-     * <p>{@code user} defines a user, as in {@code config("user", "alice on >secret ~cart:* +@read")}: the rules are
-     * those of {@code ACL SETUSER}. Each call defines one more, and so does each line of the value. Rules that make no
-     * sense are refused at the start. {@code rename-command} gives a command another name for clients, as in
-     * {@code config("rename-command", "CONFIG \"\"")}, which leaves it without one, as many a hosted Redis does.
+     * <p>{@code user} defines an ACL user with the rules of {@code ACL SETUSER}, as in
+     * {@code config("user", "alice on >secret ~cart:* +@read")}. Each call, and each line of the value, adds a user.
+     * Invalid rules are rejected at the start. {@code rename-command} renames a command for clients;
+     * {@code config("rename-command", "CONFIG \"\"")} disables it, as many hosted services do.
      *
-     * <p>A value may be quoted as in {@code redis.conf}: {@code "\"\""} is the empty value. Other quotes in passwords are
-     * literal. Deprecated directives that Redis ignores, such as {@code lua-replicate-commands}, are ignored.
+     * <p>A value may be quoted as in {@code redis.conf}: {@code "\"\""} is the empty value. Other quotes in passwords
+     * are literal. Deprecated directives that Redis ignores, such as {@code lua-replicate-commands}, are ignored.
      *
-     * @throws IllegalArgumentException when there is no such parameter (the message names one that is near), or the
-     *     value is not one that it takes (the message names the range), or it is said otherwise here: ports by
-     *     {@link #port} and {@link #ports}, cluster mode by the class that is built
+     * @throws IllegalArgumentException if the parameter is unknown or the value is invalid, and for {@code port},
+     *     {@code tls-port} and {@code cluster-enabled}, which other builder options control
      */
     public B config(String name, String value) {
         Objects.requireNonNull(name, "name");
@@ -83,7 +83,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return self();
     }
 
-    /** Sets several parameters of every node. */
+    /** Sets several parameters on every node, like {@link #config(String, String)}. */
     public B config(Map<String, String> values) {
         Objects.requireNonNull(values, "values");
         values.forEach(this::config);
@@ -91,19 +91,19 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
-     * How many replicas must have answered lately for a master to take writes: {@code min-replicas-to-write}. 0, the
-     * default, asks for none.
+     * Sets {@code min-replicas-to-write}: the number of healthy replicas that a master needs to accept writes. The
+     * default is 0.
      *
      * @param replicas 0 or more
      */
     public B minReplicasToWrite(int replicas) {
         if (replicas < 0) {
-            throw new IllegalArgumentException("minReplicasToWrite=" + replicas + " is not 0 or more");
+            throw new IllegalArgumentException("minReplicasToWrite=" + replicas + " must be 0 or more");
         }
         return config("min-replicas-to-write", Integer.toString(replicas));
     }
 
-    /** The password of every node, for clients and between nodes: {@code requirepass} and {@code masterauth}. */
+    /** Sets the password for clients and for replication: {@code requirepass} and {@code masterauth}. */
     public B password(String password) {
         Objects.requireNonNull(password, "password");
         config.set("requirepass", password);
@@ -112,19 +112,18 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
-     * Lets clients connect by TLS only, on the ports that they would use without: {@code port 0} and a
-     * {@code tls-port}, with {@code tls-replication} and {@code tls-cluster}. What clients need for that,
-     * {@link RedisDeployment#tls()} hands out.
+     * Makes the client ports accept TLS connections only. This sets {@code port 0}, {@code tls-port},
+     * {@code tls-replication} and {@code tls-cluster}. {@link RedisDeployment#tls()} returns the certificates for
+     * clients.
      *
-     * <p>Certificates are made at the start, within milliseconds, for {@code localhost} and the loopback's addresses,
-     * and for what {@code bind} and the parameters for announced names and addresses say. They are thrown away at the
-     * end. Those of your own are named by {@code tls-cert-file}, {@code tls-key-file} and {@code tls-ca-cert-file}.
+     * <p>Certificates are generated at the start and deleted on close. They are valid for {@code localhost}, the
+     * loopback addresses, the {@code bind} addresses and the announced hosts. To use your own, set
+     * {@code tls-cert-file}, {@code tls-key-file} and {@code tls-ca-cert-file}.
      *
-     * <p>Clients may come without a certificate, unless {@code tls-auth-clients} is said to be {@code yes}, as it is in
-     * Redis by default.
+     * <p>Client certificates are optional unless you set {@code tls-auth-clients} to {@code yes}, Redis' default.
      *
-     * <p>Between the nodes of a deployment nothing is encrypted, for nothing leaves the JVM; nor is it in virtual time,
-     * where clients speak to these ports as to any other.
+     * <p>Links between the nodes of a deployment stay inside the JVM and are not encrypted. In virtual time, clients
+     * connect without TLS as well.
      */
     public B tls() {
         tls = true;
@@ -132,9 +131,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
-     * The port of the first node; the others have the ports that follow it. Without it ports are chosen that are free.
+     * Assigns consecutive ports to the nodes. By default, free ports are chosen.
      *
-     * @param firstPort 1 to 65535
+     * @param firstPort the port of the first node, 1 to 65535
      */
     public B port(int firstPort) {
         ports = new int[] {checked(firstPort)};
@@ -143,9 +142,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
-     * The port of each node, masters first.
+     * Assigns a port to each node, masters first.
      *
-     * @param ports one for each node, 1 to 65535, all different
+     * @param ports one distinct port per node, 1 to 65535
      */
     public B ports(int... ports) {
         Objects.requireNonNull(ports, "ports");
@@ -153,7 +152,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
             checked(port);
         }
         if (Arrays.stream(ports).distinct().count() != ports.length) {
-            throw new IllegalArgumentException("ports=" + Arrays.toString(ports) + " names a port twice");
+            throw new IllegalArgumentException("ports=" + Arrays.toString(ports) + " contains a duplicate port");
         }
         this.ports = ports.clone();
         consecutivePorts = false;
@@ -168,28 +167,30 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
-     * Where the nodes keep their files: {@link Storage#memory()}, the default, {@link Storage#directory(Path)}, or {@link ChronicleStorage} for more data than heap.
+     * Sets where nodes store their files: {@link Storage#memory()} (the default), {@link Storage#directory(Path)}, or
+     * {@link ChronicleStorage} for data sets larger than the heap.
      *
-     * <p>In a directory nodes save as Redis does: at its save points, and when they end in order, as they do when the
-     * deployment is closed. {@code config("save", "60 1")} says other points, {@code config("save", "")} none; in
-     * memory there are none unless they are said. With {@code config("appendonly", "yes")} nodes log every change
-     * instead, and have what they had however they ended.
+     * <p>In a directory, nodes write RDB snapshots at Redis' default save points and on a clean shutdown, which
+     * includes closing the deployment. {@code config("save", "60 1")} changes the save points and
+     * {@code config("save", "")} removes them. In memory there are none by default. With
+     * {@code config("appendonly", "yes")}, nodes use an AOF instead and also recover their data after a crash.
      *
-     * <p>A deployment that finds there what an earlier one has left comes back as that was at its end, on the ports of
-     * the new start. {@link RedisDeployment#reset} still begins anew.
+     * <p>A deployment that reopens a directory resumes from the stored state, on the ports of the new start.
+     * {@link RedisDeployment#reset} still discards that state. The following rules apply:
      *
      * <ul>
-     *   <li>The nodes of a cluster go on with their {@code nodes.conf}: with their ids, roles, slots and epochs. All are
-     *       started, also those that were down. A master whose place a replica had taken becomes a replica of that one,
-     *       and has its data. One whose place nobody had taken is master again with what it had saved, which may be
-     *       nothing, and its replicas take that over: as in Redis, so let a fail-over end before the close.
-     *   <li>Without a cluster every node follows whom it followed, though nodes of Redis forget that. A master that was
-     *       down while there was another follows that one.
-     *   <li>A cluster with another number of masters or replicas than the directory holds is refused at the start with
-     *       an {@link IllegalArgumentException} that names both. Without a cluster there may be more replicas, which
-     *       follow the master, or fewer, as long as the master is among the nodes.
-     *   <li>Nodes of a cluster that were added or removed while it ran are there, or not, as at its end.
-     *   <li>Where a part was missing at the end, such as the owner of a slot, the start does not wait for it.
+     *   <li>Cluster nodes keep the IDs, roles, slots and epochs in their {@code nodes.conf}. All nodes start, including
+     *       those that were down. A master that was replaced becomes a replica of its successor. A master that was not
+     *       replaced resumes with its saved data, possibly none, and its replicas copy that, as in Redis. Therefore let
+     *       a failover finish before you close the deployment.
+     *   <li>Without cluster mode, each replica keeps its master, unlike in Redis. A master that was replaced while it
+     *       was down becomes a replica of its successor.
+     *   <li>A cluster must have the stored numbers of masters and replicas, or the start throws
+     *       {@link IllegalArgumentException}. Without cluster mode, the number of replicas may change as long as the
+     *       master is among the nodes.
+     *   <li>Cluster nodes that were added or removed at run time stay added or removed.
+     *   <li>If the stored deployment was incomplete, for example with an unassigned slot, the start does not wait for
+     *       the missing part.
      * </ul>
      */
     public B storage(Storage storage) {
@@ -197,19 +198,19 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return self();
     }
 
-    /** The same as {@link #storage storage(Storage.directory(directory))}. */
+    /** Stores the nodes' files in a directory. Same as {@link #storage storage(Storage.directory(directory))}. */
     public B directory(Path directory) {
         return storage(Storage.directory(directory));
     }
 
-    /** What threads and messages call it; {@code clusterjar} by default. */
+    /** Sets the name used in thread names and messages. The default is {@code clusterjar}. */
     public B name(String name) {
         Objects.requireNonNull(name, "name");
         this.name = name;
         return self();
     }
 
-    /** The seed of all chance in the nodes. Without it each deployment draws its own, and messages show it. */
+    /** Sets the seed for all randomness in the nodes. By default, a random seed is chosen and shown in messages. */
     public B seed(long seed) {
         this.seed = seed;
         seeded = true;
@@ -217,8 +218,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
-     * How many event loops (threads) carry the nodes; 1 by default, which is best for tests. More than one lets nodes
-     * of a busy deployment use more cores.
+     * Sets the number of event loop threads that run the nodes. The default of 1 is best for tests. More loops let a
+     * busy deployment use more cores.
      *
      * @param loops 1 to 64
      */
@@ -231,9 +232,9 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
-     * Whether all that clients ask the nodes is written down from the start on; {@link RedisDeployment#journal} tells
-     * it, and so does {@link RedisDeployment#describe} of the last requests. Not by default: it costs some hundred
-     * nanoseconds for each request, and up to 32 MB.
+     * Sets whether all client requests are recorded from the start. {@link RedisDeployment#journal} returns them, and
+     * {@link RedisDeployment#describe} includes the latest. The default is false, because recording costs a few hundred
+     * nanoseconds per request and up to 32 MB.
      */
     public B journal(boolean isKept) {
         journal = isKept;
@@ -241,8 +242,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
-     * What the nodes are made of: {@link NodeEngine#EMBEDDED}, unless the system property {@value NodeEngine#PROPERTY} says
-     * something else.
+     * Sets the engine that runs the nodes. The default is the value of the system property
+     * {@value NodeEngine#PROPERTY}, or else {@link NodeEngine#EMBEDDED}.
      */
     public B engine(NodeEngine engine) {
         this.engine = this.engine.of(Objects.requireNonNull(engine, "engine"));
@@ -250,10 +251,10 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     }
 
     /**
-     * Runs on servers that are there already: {@link NodeEngine#EXTERNAL}. What a test may do to them says
-     * {@link #externalData}; their password is {@link #password}.
+     * Uses servers that are already running ({@link NodeEngine#EXTERNAL}). Set their password with {@link #password}
+     * and the permitted changes with {@link #externalData}.
      *
-     * @param addresses as {@code host:port}; the others of a cluster, and the replicas of a master, are found by these
+     * @param addresses seed addresses as {@code host:port}; other cluster nodes and replicas are discovered
      */
     public B external(String... addresses) {
         Objects.requireNonNull(addresses, "addresses");
@@ -262,23 +263,25 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return self();
     }
 
-    /** What tests may do to servers that are not theirs; {@link ExternalData#REFUSE} unless the property says otherwise. */
+    /**
+     * Sets what tests may change on external servers. The default is the value of the system property
+     * {@value NodeEngine#EXTERNAL_DATA_PROPERTY}, or else {@link ExternalData#REFUSE}.
+     */
     public B externalData(ExternalData data) {
         engine = new EngineChoice(engine.engine(), engine.addresses(), Objects.requireNonNull(data, "data"));
         return self();
     }
 
-    /** What it was told of the engine. */
     final EngineChoice engine() {
         return engine;
     }
 
-    /** Lets nodes of other processes in. */
+    /** Allows nodes in other processes to connect to the cluster bus. */
     void openBusOfNodes() {
         openBus = true;
     }
 
-    /** Plants a mistake in every node, for tests that show that it is found. */
+    /** Injects a bug into every node, to test that the checkers detect it. */
     B plant(Flaw flaw) {
         config.plant(flaw);
         return self();
@@ -291,16 +294,16 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         if (!config.text(ConfigKey.REQUIREPASS).isEmpty()
                 && config.text(ConfigKey.MASTERAUTH).isEmpty()) {
             throw new IllegalArgumentException(
-                    "requirepass without masterauth: replicas could not follow their masters; use password(..)");
+                    "requirepass without masterauth: replicas cannot authenticate to their masters; use password(..)");
         }
         if (nodes > 1 && config.text(ConfigKey.MASTERAUTH).isEmpty() && !letsNodesIn(config.users())) {
-            throw new IllegalArgumentException("user=default needs a password, but masterauth is empty: replicas could "
-                    + "not follow their masters; set it, and masteruser for another user");
+            throw new IllegalArgumentException("user=default needs a password, but masterauth is empty: replicas "
+                    + "cannot authenticate. Set masterauth, and masteruser for a user other than default");
         }
         if (clusterMode && nodes > 1 && config.number(ConfigKey.CLUSTER_PORT) != 0) {
             throw new IllegalArgumentException("cluster-port=" + config.number(ConfigKey.CLUSTER_PORT)
-                    + " is one port for " + nodes + " nodes; without it each has its own, " + Address.BUS_PORT_OFFSET
-                    + " above that of its clients");
+                    + " cannot be shared by " + nodes + " nodes. Remove it: each bus port is then " + Address.BUS_PORT_OFFSET
+                    + " above the client port");
         }
         int[] chosen = portsFor(nodes);
         if (clusterMode && config.number(ConfigKey.CLUSTER_PORT) == 0) {
@@ -310,7 +313,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return new LaunchSpec(name, places, storage.disks(), seeded ? seed : null, eventLoops, journal, openBus);
     }
 
-    /** Whoever names a place for the data wants them to be there the next time. */
+    /** Enables persistence by default if the storage is a directory. */
     private void keepData(ServerConfig complete) {
         if (storage instanceof ChronicleStorage) {
             if (!saidWhetherToLog) {
@@ -323,7 +326,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         }
     }
 
-    /** A copy, with what {@link #tls()} asks for. */
+    /** Returns a copy with the settings of {@link #tls()} applied. */
     ServerConfig complete(ServerConfig told) {
         ServerConfig complete = told.copy();
         if (tls) {
@@ -332,7 +335,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         return complete;
     }
 
-    /** Nodes whose {@code port} is 0 have their clients' doors at a {@code tls-port}. */
+    /** A node with {@code port 0} listens for clients on a {@code tls-port}. */
     private void secure(ServerConfig complete) {
         complete.set(ConfigKey.PORT, 0);
         complete.set(ConfigKey.TLS_CLUSTER, true);
@@ -342,7 +345,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         }
     }
 
-    /** Whether nobody has said that clients who do not say who they are stay outside. */
+    /** Returns true if the default user needs no password. */
     private static boolean letsNodesIn(List<String> users) {
         for (String user : users) {
             List<String> words = List.of(user.toLowerCase(Locale.ROOT).split("\\s+"));
@@ -356,20 +359,20 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
     private static void checkBusPorts(int[] ports) {
         for (int port : ports) {
             if (port + Address.BUS_PORT_OFFSET > Address.MAX_PORT) {
-                throw new IllegalArgumentException("port=" + port + " leaves no room for the port of the cluster bus, "
-                        + Address.BUS_PORT_OFFSET + " higher, up to " + Address.MAX_PORT);
+                throw new IllegalArgumentException("port=" + port + " is too high: the cluster bus port is "
+                        + Address.BUS_PORT_OFFSET + " higher and must not exceed " + Address.MAX_PORT);
             }
         }
     }
 
-    /** The port of each of {@code nodes} nodes; 0 where one is to be chosen. */
+    /** Returns the port of each node, or 0 where a free port is to be chosen. */
     private int[] portsFor(int nodes) {
         if (ports.length == 0) {
             return new int[nodes];
         }
         if (!consecutivePorts) {
             if (ports.length != nodes) {
-                throw new IllegalArgumentException("ports=" + Arrays.toString(ports) + " names " + ports.length
+                throw new IllegalArgumentException("ports=" + Arrays.toString(ports) + " has " + ports.length
                         + " ports for " + nodes + " nodes");
             }
             return ports.clone();
@@ -377,7 +380,7 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         int last = ports[0] + nodes - 1;
         if (last > Address.MAX_PORT) {
             throw new IllegalArgumentException(
-                    "port=" + ports[0] + " leaves no room for " + nodes + " nodes up to " + Address.MAX_PORT);
+                    "port=" + ports[0] + " is too high for " + nodes + " nodes: ports end at " + Address.MAX_PORT);
         }
         int[] all = new int[nodes];
         Arrays.setAll(all, i -> ports[0] + i);

@@ -1,7 +1,7 @@
 package io.clusterjar;
 
 /**
- * The deployment is closed, or was while the call waited for its nodes.
+ * Thrown if the deployment is closed, or is closed while a call waits for its nodes.
  *
  * @since 0.1.0
  */

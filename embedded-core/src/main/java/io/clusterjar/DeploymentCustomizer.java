@@ -1,8 +1,8 @@
 package io.clusterjar;
 
 /**
- * Says of a deployment what attributes of an annotation cannot: where its files are, its seed, its event loops, a
- * parameter that is computed. Annotations name the class, which has a constructor without arguments:
+ * A callback that sets builder options for which the annotations have no attribute, such as the directory, the seed or
+ * a computed parameter. An implementation needs a no-argument constructor.
  *
  * <pre>{@code
  * class OnDisk implements DeploymentCustomizer<EmbeddedClusterBuilder> {
@@ -15,14 +15,14 @@ package io.clusterjar;
  * class CartTest { ... }
  * }</pre>
  *
- * @param <B> {@link EmbeddedClusterBuilder} or {@link EmbeddedRedisBuilder}
+ * @param <B> {@link EmbeddedClusterBuilder}, {@link EmbeddedRedisBuilder} or {@link EmbeddedSentinelBuilder}
  * @since 0.1.0
  */
 @FunctionalInterface
 public interface DeploymentCustomizer<B extends DeploymentBuilder<B>> {
     /**
-     * Called once for each deployment that is started, after all attributes have been told to {@code builder}. An
-     * exception fails the test or the class that asks for the deployment.
+     * Customises the builder. Called once per deployment, after the annotation's attributes have been applied. An
+     * exception fails the test or class that requested the deployment.
      */
     void customize(B builder);
 }

@@ -28,15 +28,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be started: what a builder had been told at the moment at which it was asked for it. It can be kept,
- * compared, and started as often as wanted, each time on other ports unless they were chosen.
+ * A snapshot of a builder's options. It can be started any number of times, each time on new ports unless the ports are
+ * fixed.
  *
  * <pre>{@code
  * DeploymentSpec spec = EmbeddedCluster.builder().masters(3).replicas(1).spec();
  * try (RedisDeployment first = spec.start(); RedisDeployment second = spec.start()) { ... }
  * }</pre>
  *
- * <p>Immutable; any thread may use it. Two are equal when they were told the same.
+ * <p>Instances are immutable and thread-safe. Two are equal if their options are equal.
  *
  * @since 0.1.0
  */
@@ -47,12 +47,11 @@ public final class DeploymentSpec {
     private final @Nullable SentinelPlan sentinels;
     private final EngineChoice engine;
 
-    /** Masters with replicas, watched by sentinels. */
+    /** Creates the specification of a Sentinel deployment. */
     DeploymentSpec(ClusterShape shape, LaunchSpec launch, SentinelPlan sentinels, EngineChoice engine) {
         this(false, shape, launch, sentinels, engine);
     }
 
-    /** A standalone deployment is a shape with one master. */
     DeploymentSpec(
             boolean cluster,
             ClusterShape shape,
@@ -66,37 +65,34 @@ public final class DeploymentSpec {
         this.engine = engine;
     }
 
-    /** Whether it is a cluster; else it is standalone masters with their replicas: one, or several with sentinels. */
+    /** Returns true for a cluster, and false for a standalone or Sentinel deployment. */
     public boolean isCluster() {
         return cluster;
     }
 
-    /**
-     * How many masters; 1 in a standalone deployment without sentinels. They are the first nodes. All are, when they
-     * are unformed.
-     */
+    /** Returns the number of masters, which are the first nodes. In an unformed cluster, every node is a master. */
     public int masters() {
         return shape.masters();
     }
 
-    /** How many replicas each master has. */
+    /** Returns the number of replicas of each master. */
     public int replicasPerMaster() {
         return shape.replicasPerMaster();
     }
 
-    /** How many Redis nodes. */
+    /** Returns the number of Redis nodes, excluding sentinels. */
     public int nodes() {
         return shape.nodes();
     }
 
-    /** How many sentinels watch the masters. */
+    /** Returns the number of sentinels, or 0 if there are none. */
     public int sentinels() {
         return sentinels == null ? 0 : sentinels.ports().size();
     }
 
     /**
-     * After how long without an answer a node is suspected: {@code cluster-node-timeout}, or with sentinels their
-     * {@code down-after-milliseconds}.
+     * Returns the failure detection timeout: {@code cluster-node-timeout}, or {@code down-after-milliseconds} for a
+     * Sentinel deployment.
      */
     public Duration nodeTimeout() {
         if (sentinels != null) {
@@ -118,20 +114,21 @@ public final class DeploymentSpec {
         return launch.places().get(0).config();
     }
 
-    /** Where the nodes keep their files; empty when they keep them in memory. */
+    /** Returns the storage directory, or empty if files are stored in memory. */
     public Optional<Path> directory() {
         return launch.disks().directory();
     }
 
     /**
-     * The same with other numbers of nodes, on ports that are free.
+     * Returns a copy with different numbers of nodes, on free ports.
      *
-     * @param masters 1 or more; 1 in a standalone deployment, and with sentinels no more than there are names
+     * @param masters 1 or more; exactly 1 for a standalone deployment with one master, and at most the number of master
+     *     names for a Sentinel deployment
      * @param replicasPerMaster 0 or more
      */
     public DeploymentSpec resized(int masters, int replicasPerMaster) {
         if (!cluster && sentinels == null && masters != 1 && masters() == 1) {
-            throw new IllegalArgumentException("masters=" + masters + ": a standalone deployment has 1");
+            throw new IllegalArgumentException("masters=" + masters + ": a standalone deployment with one master can only be resized to masters=1");
         }
         ClusterShape wanted = EmbeddedClusterBuilder.shape(masters, replicasPerMaster);
         ClusterShape other = shape.joined() ? wanted : new ClusterShape(wanted.nodes(), 0, false);
@@ -143,17 +140,16 @@ public final class DeploymentSpec {
                 engine);
     }
 
-    /** What its nodes are made of when it is started in real time. */
+    /** Returns the engine that {@link #start()} uses. */
     public NodeEngine engine() {
         return engine.now();
     }
 
     /**
-     * Starts it in real time, with real ports; as {@link EmbeddedClusterBuilder#start}, {@link EmbeddedRedisBuilder#start}
-     * and {@link EmbeddedSentinelBuilder#start}.
+     * Starts the deployment in real time, on TCP ports.
      *
      * @return an {@link EmbeddedCluster}, an {@link EmbeddedRedis} or an {@link EmbeddedSentinel}
-     * @throws StartFailedException when a port is taken, or files cannot be used; nothing is left running
+     * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
      */
     public RedisDeployment start() {
         if (engine() != NodeEngine.EMBEDDED) {
@@ -193,14 +189,14 @@ public final class DeploymentSpec {
             StartChecks.requirePorts(launch, servers);
         }
         Formation formation = external
-                ? members -> {} // they are what they are
+                ? members -> {} // external servers keep their topology
                 : cluster ? new ProcessShape(shape, new SeededRandom(LiveWorld.drawSeed())) : formation();
         Long seed = launch.seed();
         return start(
                 servers, formation, new LiveWorld(launch.name(), seed == null ? LiveWorld.drawSeed() : seed), null);
     }
 
-    /** Refuses what real servers cannot be asked for. */
+    /** Rejects options that real servers do not support. */
     private void requireFit(NodeEngine real) {
         Map<String, Boolean> wanted = new LinkedHashMap<>();
         wanted.put("sentinels", sentinels != null);
@@ -241,7 +237,7 @@ public final class DeploymentSpec {
                 && config().text(ConfigKey.TLS_CERT_FILE).isEmpty();
     }
 
-    /** Under which names and addresses clients may look for the nodes. */
+    /** Returns the host names and addresses for the generated server certificate. */
     private Set<String> hosts() {
         Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
         hosts.add(config().text(ConfigKey.CLUSTER_ANNOUNCE_HOSTNAME));
@@ -261,10 +257,9 @@ public final class DeploymentSpec {
     }
 
     /**
-     * Starts it in virtual time on the caller's thread; as {@link EmbeddedClusterBuilder#startStepped} and {@link
-     * EmbeddedRedisBuilder#startStepped}.
+     * Starts the deployment in virtual time on the calling thread. See {@link EmbeddedClusterBuilder#startStepped}.
      *
-     * @param seed where all chance comes from
+     * @param seed the seed for all randomness
      * @return an {@link EmbeddedCluster}, an {@link EmbeddedRedis} or an {@link EmbeddedSentinel}
      */
     public RedisDeployment startStepped(long seed) {
@@ -288,7 +283,7 @@ public final class DeploymentSpec {
                 throw e;
             }
         } catch (IllegalArgumentException e) {
-            throw e; // said wrongly, and refused only now
+            throw e; // an invalid option that is detected only at the start
         } catch (NotAllowedException e) {
             throw EngineLimitException.of(e);
         } catch (RuntimeException e) {
@@ -343,8 +338,8 @@ public final class DeploymentSpec {
     }
 
     /**
-     * Its nodes, and the parameters that differ from those of a node that was told nothing, in one line. Ports,
-     * directory, seed and what it is called are left out, and so is what secrets are.
+     * Returns the topology and the non-default parameters on one line. Ports, directory, seed and name are omitted, and
+     * secrets are masked.
      */
     @Override
     public String toString() {

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** How a deployment stands, for people: the text that explains a failed test. */
+/** Formats the state of a deployment for failure messages. */
 final class Description {
     private static final int SHOWN_REQUESTS = 20;
 
@@ -15,7 +15,7 @@ final class Description {
     static String of(RedisDeployment deployment) {
         StringBuilder out = new StringBuilder(1024);
         if (deployment.launcher().isClosed()) {
-            out.append("closed; how it stood last:\n");
+            out.append("closed; final state:\n");
         }
         out.append("nodes:\n");
         deployment.look(() -> {
@@ -38,7 +38,7 @@ final class Description {
             return out;
         });
         out.append("time: ").append(deployment.clock().now()).append('\n');
-        section(out, "faults in force", deployment.faults());
+        section(out, "active faults", deployment.faults());
         section(out, "last events", deployment.recentEvents());
         Journal journal = deployment.standingJournal();
         if (journal != null) {
@@ -92,7 +92,7 @@ final class Description {
         out.append('\n');
     }
 
-    /** The names of nodes at these addresses, those of another deployment by their addresses. */
+    /** Returns the names of the nodes at these addresses, or the address of a node outside the deployment. */
     private static String names(ClusterNode seenBy, Collection<Address> addresses) {
         return addresses.stream()
                 .map(address -> seenBy.deployment()

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Redis Cluster in this JVM. Real clients connect over real ports and cannot tell it from Redis 7.2; the test owns
- * its network, its clock and its nodes' lives.
+ * A Redis 7.2 cluster in this JVM. Ordinary clients connect over TCP, while the test controls the network, the clock
+ * and node failures.
  *
  * <pre>{@code
  * try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start()) {
@@ -32,35 +32,39 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>See {@link RedisDeployment} for thread safety.
+ *
  * @since 0.1.0
  */
 public final class EmbeddedCluster extends RedisDeployment {
-    /** Slots that tests hold on their way. Changed at safepoints. */
+    /** Slot migrations that a test has paused. Modified at safepoints only. */
     private final List<Resharding> held = new ArrayList<>();
 
     EmbeddedCluster(Launcher launcher, @Nullable Tls tls) {
         super(launcher, tls);
     }
 
-    /** Says what to start. */
+    /** Returns a new builder. The default is three masters without replicas. */
     public static EmbeddedClusterBuilder builder() {
         return new EmbeddedClusterBuilder();
     }
 
-    // ---- who owns what
-
     /**
-     * The master of the slot that {@code key} is in: the running node that holds itself for its owner, the one with the
-     * greatest epoch when several do; when none does, the node that the others believe to be it.
+     * Returns the master of the key's slot. This is the running node that claims the slot, or the one with the highest
+     * epoch if several do. If no running node claims it, this is the owner according to the other nodes.
      *
-     * @throws IllegalStateException when the slot is nobody's, or a node's that is outside
+     * @throws IllegalStateException if the slot is unassigned or belongs to a node outside this deployment
      */
     public ClusterNode masterOf(String key) {
         Objects.requireNonNull(key, "key");
         return masterOfSlot(slotOf(key));
     }
 
-    /** As {@link #masterOf}, for a slot, 0 to 16383. */
+    /**
+     * Returns the master of a slot, like {@link #masterOf}.
+     *
+     * @param slot 0 to 16383
+     */
     public ClusterNode masterOfSlot(int slot) {
         checkSlot(slot);
         ClusterNode owner = query(() -> ownerOf(slot));
@@ -70,16 +74,16 @@ public final class EmbeddedCluster extends RedisDeployment {
                     .flatMap(node -> node.member().ownerOf(slot).stream())
                     .findFirst());
             throw new ClusterjarException("slot " + slot + " is "
-                    + outside.map(at -> "owned by " + at + ", a node outside").orElse("nobody's") + "\n"
+                    + outside.map(at -> "owned by " + at + ", a node outside this deployment").orElse("not assigned to any node") + "\n"
                     + describe());
         }
         return owner;
     }
 
     /**
-     * A running replica of {@link #masterOf} the key; the first in the nodes' order.
+     * Returns the first running replica of the key's master.
      *
-     * @throws IllegalStateException when it has none
+     * @throws IllegalStateException if the master has no running replica
      */
     public ClusterNode replicaOf(String key) {
         Objects.requireNonNull(key, "key");
@@ -91,7 +95,7 @@ public final class EmbeddedCluster extends RedisDeployment {
         return replicas.get(0);
     }
 
-    /** The slot of a key, by CRC16 and the hash tag rule: 0 to 16383. */
+    /** Returns the hash slot of a key, 0 to 16383. Hash tags are honoured. */
     public static int slotOf(String key) {
         Objects.requireNonNull(key, "key");
         byte[] bytes = Bytes.utf8(key);
@@ -142,28 +146,26 @@ public final class EmbeddedCluster extends RedisDeployment {
         return null;
     }
 
-    /** A client inside the JVM, which follows redirects. The caller closes it. */
+    /** Returns a new in-process client that follows redirects. The caller must close it. */
     public LocalClient client() {
         checkOpen();
         return new LocalClient(this, null);
     }
 
     /**
-     * A client inside the JVM, which follows redirects, in the name of a user of the nodes: it may what {@code ACL} lets that user do.
-     * A wrong password is told by the first command, as a {@link RedisErrorException}. The caller closes it.
+     * Returns a new in-process client that follows redirects and authenticates as an ACL user. If the password is
+     * wrong, the first command throws {@link RedisErrorException}. The caller must close the client.
      */
     public LocalClient client(String user, String password) {
         checkOpen();
         return new LocalClient(this, null, user, password);
     }
 
-    // ---- slots that move, nodes that come and go
-
     /**
-     * Says that so many slots are to get another master: {@code reshard(1000).from(a).to(b)}. Nothing moves before
+     * Prepares the migration of a number of slots, as in {@code reshard(1000).from(a).to(b)}. The migration starts with
      * {@link Reshard#to(ClusterNode)}.
      *
-     * @param slots how many, 1 to 16384
+     * @param slots the number of slots, 1 to 16384
      */
     public Reshard reshard(int slots) {
         if (slots < 1 || slots > Slots.COUNT) {
@@ -173,14 +175,14 @@ public final class EmbeddedCluster extends RedisDeployment {
         return Reshard.of(this, slots);
     }
 
-    /** Says that the slot that {@code key} is in is to get another master. */
+    /** Prepares the migration of the key's slot. */
     public Reshard reshard(String key) {
         Objects.requireNonNull(key, "key");
         requireOurs("reshard(..)");
         return Reshard.of(this, List.of(slotOf(key)));
     }
 
-    /** Says that these slots are to get another master, whoever has them. */
+    /** Prepares the migration of the given slots from their current owners. */
     public Reshard reshard(SlotRange first, SlotRange... others) {
         Objects.requireNonNull(others, "others");
         Objects.requireNonNull(first, "first");
@@ -196,20 +198,20 @@ public final class EmbeddedCluster extends RedisDeployment {
     }
 
     /**
-     * Moves slots until every running master has as many as the others, also those that had none; as few as can be.
+     * Distributes the slots evenly over all running masters, including empty ones, with as few migrations as possible.
      *
-     * @return what was moved
-     * @throws IllegalStateException as {@link Reshard#to(ClusterNode)}
+     * @return the final progress
+     * @throws IllegalStateException in the same cases as {@link Reshard#to(ClusterNode)}
      */
     public ReshardProgress rebalance() {
         return rebalance(Map.of(), progress -> {});
     }
 
     /**
-     * As {@link #rebalance()}, with shares of your choice.
+     * Distributes the slots over all running masters in proportion to their weights.
      *
-     * @param weights of masters, 0 or more; a master that is not named has 1, and one with 0 gives all its slots away
-     * @param hears is told after each slot how far it is, on the caller's thread
+     * @param weights a weight of 0 or more per master; the default is 1, and 0 removes all slots from a master
+     * @param hears a progress listener, called on the calling thread after each slot
      */
     public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> hears) {
         Objects.requireNonNull(weights, "weights");
@@ -219,14 +221,13 @@ public final class EmbeddedCluster extends RedisDeployment {
     }
 
     /**
-     * Starts one more master, which has no slots yet: {@link #rebalance()} gives it its share. It has the parameters of the
-     * first node, a port that is free, and the next name. When this returns, all running nodes know it.
+     * Adds a master without slots and waits until all running nodes know it. Use {@link #rebalance()} to assign slots.
+     * The node gets the first node's configuration, a free port and the next name.
      *
-     * <p>{@link #reset()} ends it. A cluster with a {@linkplain DeploymentBuilder#directory directory} has it again when it
-     * is opened again.
+     * <p>{@link #reset()} removes the node. Reopening a {@linkplain DeploymentBuilder#directory directory} restores it.
      *
-     * @throws StartFailedException when it cannot start
-     * @throws IllegalStateException when no node runs
+     * @throws StartFailedException if the node cannot start
+     * @throws IllegalStateException if no node is running
      */
     public ClusterNode addMaster() {
         requireOurs("addMaster()");
@@ -234,11 +235,11 @@ public final class EmbeddedCluster extends RedisDeployment {
     }
 
     /**
-     * Starts one more replica, as {@link #addMaster()} starts a master. When this returns, it is in sync with its master.
+     * Adds a replica and waits until it is in sync. Otherwise like {@link #addMaster()}.
      *
      * @param master a running master
-     * @throws IllegalArgumentException when {@code master} is a replica
-     * @throws IllegalStateException when {@code master} does not run, or the clock is frozen: synchronising takes time
+     * @throws IllegalArgumentException if {@code master} is a replica
+     * @throws IllegalStateException if {@code master} is not running, or if the clock is frozen
      */
     public ClusterNode addReplica(ClusterNode master) {
         ClusterNode.requireIn(this, "master", master);
@@ -247,13 +248,12 @@ public final class EmbeddedCluster extends RedisDeployment {
     }
 
     /**
-     * Takes a node out for good. Its slots go to the other masters with their keys, its replicas follow the masters that
-     * have fewest, and all others forget it; then it is stopped, and its files are gone. {@link #reset()} brings those back
-     * that the cluster began with.
+     * Removes a node from the cluster. Its slots and keys migrate to the other masters, and its replicas move to the
+     * masters with the fewest replicas. The other nodes forget it, it is stopped, and its files are deleted.
+     * {@link #reset()} restores the initial nodes.
      *
-     * @throws IllegalArgumentException when it is the last master
-     * @throws IllegalStateException when it is down and slots are still its own, or on their way to it: somebody
-     *     has to take its place first
+     * @throws IllegalArgumentException if the node is the last master
+     * @throws IllegalStateException if the node is down and still owns or imports slots; wait for the failover first
      */
     public void removeNode(ClusterNode node) {
         ClusterNode.requireIn(this, "node", node);
@@ -261,12 +261,11 @@ public final class EmbeddedCluster extends RedisDeployment {
         new Operator(this).remove(node);
     }
 
-    /** Slots are held on their way. */
+    /** Registers a paused migration. */
     void hold(Resharding resharding) {
         Behind.atSafepoint(launcher(), () -> held.add(resharding));
     }
 
-    /** They are held no more. */
     void release(Resharding resharding) {
         launcher().ifOpen(() -> held.remove(resharding));
     }
@@ -280,12 +279,12 @@ public final class EmbeddedCluster extends RedisDeployment {
     void healOthers() {
         List<Resharding> all = Behind.ask(() -> launcher().query(() -> List.copyOf(held)));
         if (!all.isEmpty()) {
-            await().clusterOk(); // nodes that were just started take no keys yet
+            await().clusterOk(); // restarted nodes do not accept keys immediately
             all.forEach(Resharding::close);
         }
     }
 
-    /** What is held on its way to {@code target}. */
+    /** Returns the paused migrations to {@code target}. */
     List<Resharding> heldFor(ClusterNode target) {
         return query(() -> held.stream()
                 .filter(resharding -> resharding.target() == target)
@@ -297,11 +296,9 @@ public final class EmbeddedCluster extends RedisDeployment {
         List.copyOf(held).forEach(Resharding::over);
     }
 
-    // ---- how it stands
-
     /**
-     * Clients are not told of a replica that has nothing of its master's stream yet: its data may still be loading.
-     * Slots may be on their way, where nodes go on with what they began in an earlier life.
+     * Requires a replication offset above 0, because nodes do not list a replica to clients before that. Open slots are
+     * allowed: a reopened directory can contain unfinished migrations.
      */
     @Override
     boolean isReady() {
@@ -367,7 +364,7 @@ public final class EmbeddedCluster extends RedisDeployment {
                                 node -> !node.seesFailed(owner) || node.master().equals(Optional.of(owner)));
     }
 
-    /** Whether nodes run, and all that do serve, suspect none of each other, and see the same owner of every slot. */
+    /** Returns true if the running nodes are all OK, suspect no running node and agree on the slot owners. */
     private boolean agreed() {
         @Nullable Long map = null;
         for (ClusterNode node : nodes()) {

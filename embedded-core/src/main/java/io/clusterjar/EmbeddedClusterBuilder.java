@@ -1,25 +1,25 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.ClusterShape;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Says what cluster to start. Values are checked as they are given; nothing is started before {@link #start()}.
- *
- * <p>Not for use by several threads.
+ * A builder for {@link EmbeddedCluster}. Arguments are validated immediately, and nothing runs before {@link #start()}.
+ * This class is not thread-safe.
  *
  * @since 0.1.0
  */
 public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClusterBuilder> {
     private static final Duration NEVER = Duration.ofMillis(Long.MAX_VALUE);
 
-    /** Most nodes of a cluster. */
+    /** The maximum number of nodes in a cluster. */
     public static final int MAX_NODES = 1000;
 
     private int masters = 3;
     private int replicasPerMaster;
-    /** How many nodes that are not joined; 0 for a cluster. */
+    /** The number of unformed nodes, or 0 to form a cluster. */
     private int unformed;
 
     EmbeddedClusterBuilder() {}
@@ -30,12 +30,11 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     }
 
     /**
-     * How many masters; the 16384 slots are spread over them as {@code redis-cli --cluster create} does. 3 by default.
+     * Sets the number of masters. The default is 3. Slots are distributed as by {@code redis-cli --cluster create}.
      *
-     * <p>With 1 or 2 masters the cluster serves, but as in Redis nobody can be voted in when one fails: an election
-     * needs the votes of more than half of the masters, and of the living. For fail-overs take 3 or more.
+     * <p>Automatic failover needs at least 3 masters, because a majority of all masters must vote, as in Redis.
      *
-     * @param masters 1 or more
+     * @param masters 1 to 1000
      */
     public EmbeddedClusterBuilder masters(int masters) {
         checkMasters(masters);
@@ -67,12 +66,12 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     }
 
     /**
-     * Starts nodes that are not a cluster yet, as {@code redis-server} does in empty directories with
-     * {@code cluster-enabled yes}: each is a master that knows nobody and owns no slot. {@code redis-cli --cluster
-     * create}, or {@code CLUSTER MEET}, {@code ADDSLOTS} and {@code REPLICATE}, make what you want of them, and
-     * {@link Await#clusterOk} waits for it. {@link RedisDeployment#reset} takes them apart again.
+     * Starts nodes in cluster mode without forming a cluster. Each is a master with no slots and no peers. Form the
+     * cluster with {@code redis-cli --cluster create}, or with {@code CLUSTER MEET}, {@code ADDSLOTS} and
+     * {@code REPLICATE}, and wait with {@link Await#clusterOk}. {@link RedisDeployment#reset} separates the nodes
+     * again.
      *
-     * <p>It takes the place of {@link #masters} and {@link #replicasPerMaster}; the last of these calls counts.
+     * <p>This option excludes {@link #masters} and {@link #replicas}; the last call wins.
      *
      * @param nodes 1 to 1000
      */
@@ -85,16 +84,15 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     }
 
     /**
-     * Lets nodes of other processes join: {@code redis-server}, {@code valkey-server}, or clusters like this one in
-     * other JVMs. Each node's cluster bus then has a port of the machine, 10000 above the node's own, or where
-     * {@code cluster-port} says if there is one node only, and {@code CLUSTER MEET} works in both directions.
+     * Opens a TCP port for each node's cluster bus, so that {@code redis-server}, {@code valkey-server} or nodes in
+     * other JVMs can join. The bus port is the client port plus 10000, or {@code cluster-port} if there is only one
+     * node. {@code CLUSTER MEET} works in both directions.
      *
-     * <p>Without it the bus stays within the JVM, which costs no port, and nobody can disturb a test. Nodes of this
-     * cluster talk within the JVM in any case.
+     * <p>By default, the bus uses no ports. Nodes of the same deployment always communicate inside the JVM.
      *
-     * <p>Who joins has a clock of his own. So as long as somebody from outside is connected, {@link ClusterClock}
-     * refuses to be advanced, sped up or frozen; shorten {@link #nodeTimeout} instead. Faults of the network that cut a
-     * node off from everybody cut it off from those outside too; single nodes outside have no name here.
+     * <p>External nodes have their own clocks. While one is connected, the {@link ClusterClock} cannot be advanced,
+     * accelerated or frozen; shorten {@link #nodeTimeout} instead. Isolating a node also separates it from external
+     * nodes, but a fault cannot target an individual external node.
      */
     public EmbeddedClusterBuilder openBus() {
         openBusOfNodes();
@@ -102,15 +100,15 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
     }
 
     /**
-     * After how long without an answer a node is suspected: {@code cluster-node-timeout}. 15 s by default, as in Redis;
-     * a test either shortens it or lets the cluster's clock run ahead.
+     * Sets {@code cluster-node-timeout}, after which an unresponsive node is suspected. The default is 15 seconds, as
+     * in Redis. A test can shorten it or advance the clock.
      *
-     * @param timeout 1 ms or more; a {@code Duration} that is too long for milliseconds stands for never
+     * @param timeout at least 1 ms; a value too large to express in milliseconds means no timeout
      */
     public EmbeddedClusterBuilder nodeTimeout(Duration timeout) {
         Duration known = Objects.requireNonNull(timeout, "timeout").compareTo(NEVER) > 0 ? NEVER : timeout;
         if (known.compareTo(Duration.ofMillis(1)) < 0) {
-            throw new IllegalArgumentException("nodeTimeout=" + timeout + " is not 1 ms or more");
+            throw new IllegalArgumentException("nodeTimeout=" + Durations.format(timeout) + " must be at least 1ms");
         }
         return config("cluster-node-timeout", Long.toString(known.toMillis()));
     }
@@ -140,27 +138,26 @@ public final class EmbeddedClusterBuilder extends DeploymentBuilder<EmbeddedClus
 
     private static void checkReplicas(int replicas) {
         if (replicas < 0 || replicas > MAX_NODES) {
-            throw new IllegalArgumentException("replicasPerMaster=" + replicas + " is not within 0 to " + MAX_NODES);
+            throw new IllegalArgumentException("replicas=" + replicas + " is not within 0 to " + MAX_NODES);
         }
     }
 
     /**
-     * Starts the nodes and forms the cluster, unless they are to be {@link #unformed}. When this returns, clients can
-     * write to every slot, and every replica is in sync with its master.
+     * Starts the nodes and forms the cluster, unless it is {@link #unformed}. On return, every slot accepts writes and
+     * every replica is in sync.
      *
-     * @throws StartFailedException when a port that was asked for is taken, or a file cannot be used; everything
-     *     already started is stopped
+     * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
      */
     public EmbeddedCluster start() {
         return (EmbeddedCluster) spec().start();
     }
 
     /**
-     * The same cluster in virtual time on the caller's thread: no ports, no threads, and nothing happens but while the
-     * caller waits for something or advances the clock. The same seed and the same calls give the same run, to the
-     * byte. Ports that were chosen are addresses in the virtual network only. One thread uses it.
+     * Starts the deployment in virtual time on the calling thread, without sockets or threads. Time passes only while
+     * the caller waits or advances the clock. The run is deterministic: the same seed and calls produce the same
+     * results. Ports exist only in the virtual network. Use the deployment from one thread.
      *
-     * @param seed where all chance comes from; {@link #seed} has no say here
+     * @param seed the seed for all randomness; it overrides {@link #seed}
      */
     public EmbeddedCluster startStepped(long seed) {
         return (EmbeddedCluster) spec().startStepped(seed);

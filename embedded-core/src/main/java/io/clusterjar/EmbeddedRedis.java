@@ -5,14 +5,16 @@ import io.clusterjar.launch.StandaloneShape;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Standalone Redis in this JVM: one master with cluster mode off and sixteen databases, and replicas of it if wanted.
- * Same engine, same faults as a cluster.
+ * A standalone Redis server in this JVM, with 16 databases and optional replicas. It supports the same faults as a
+ * cluster.
  *
  * <pre>{@code
  * try (var redis = EmbeddedRedis.builder().replicas(1).start()) {
  *     new Jedis("127.0.0.1", redis.port()).set("a", "b");
  * }
  * }</pre>
+ *
+ * <p>See {@link RedisDeployment} for thread safety.
  *
  * @since 0.1.0
  */
@@ -24,7 +26,7 @@ public final class EmbeddedRedis extends RedisDeployment {
         this.shape = shape;
     }
 
-    /** Says what to start. */
+    /** Returns a new builder. The default is one master without replicas. */
     public static EmbeddedRedisBuilder builder() {
         return new EmbeddedRedisBuilder();
     }
@@ -50,19 +52,19 @@ public final class EmbeddedRedis extends RedisDeployment {
         return initialMaster();
     }
 
-    /** The port of the node that was started as the master. */
+    /** Returns the port of the {@linkplain #initialMaster initial master}. */
     public int port() {
         return master().port();
     }
 
-    /** A client of the first master inside the JVM. The caller closes it. */
+    /** Returns a new in-process client of the initial master. The caller must close it. */
     public LocalClient client() {
         return master().client();
     }
 
     /**
-     * A client of the first master inside the JVM, in the name of a user of the nodes: it may what {@code ACL} lets that user do.
-     * A wrong password is told by the first command, as a {@link RedisErrorException}. The caller closes it.
+     * Returns a new in-process client of the initial master that authenticates as an ACL user. If the password is
+     * wrong, the first command throws {@link RedisErrorException}. The caller must close the client.
      */
     public LocalClient client(String user, String password) {
         return master().client(user, password);

@@ -3,9 +3,7 @@ package io.clusterjar;
 import io.clusterjar.launch.ClusterShape;
 
 /**
- * Says what standalone deployment to start: one master with cluster mode off, and replicas of it if wanted.
- *
- * <p>Not for use by several threads.
+ * A builder for {@link EmbeddedRedis}. This class is not thread-safe.
  *
  * @since 0.1.0
  */
@@ -24,10 +22,10 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
     }
 
     /**
-     * How many masters there are, which know nothing of each other, as behind a {@link Twemproxy}. 1 by default. They
-     * are the first nodes; the replicas of the first follow, then those of the second, and so on.
+     * Sets the number of independent masters, for example as shards behind a {@link Twemproxy}. The default is 1. The
+     * masters are the first nodes, followed by the replicas of each master in turn.
      *
-     * @param masters 1 or more
+     * @param masters 1 to 1000
      */
     public EmbeddedRedisBuilder masters(int masters) {
         if (masters < 1 || masters > MAX_MASTERS) {
@@ -38,9 +36,9 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
     }
 
     /**
-     * How many replicas each master has. 0 by default.
+     * Sets the number of replicas of each master. The default is 0.
      *
-     * @param replicas 0 or more
+     * @param replicas 0 to 999
      */
     public EmbeddedRedisBuilder replicas(int replicas) {
         if (replicas < 0 || replicas > MAX_REPLICAS) {
@@ -57,21 +55,20 @@ public final class EmbeddedRedisBuilder extends DeploymentBuilder<EmbeddedRedisB
     }
 
     /**
-     * Starts the nodes. When this returns, the master takes writes and every replica is in sync with it.
+     * Starts the nodes. On return, the masters accept writes and every replica is in sync.
      *
-     * @throws StartFailedException when a port that was asked for is taken, or a file cannot be used; everything
-     *     already started is stopped
+     * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
      */
     public EmbeddedRedis start() {
         return (EmbeddedRedis) spec().start();
     }
 
     /**
-     * The same deployment in virtual time on the caller's thread: no ports, no threads, and nothing happens but while
-     * the caller waits for something or advances the clock. The same seed and the same calls give the same run, to the
-     * byte. Ports that were chosen are addresses in the virtual network only. One thread uses it.
+     * Starts the deployment in virtual time on the calling thread, without sockets or threads. Time passes only while
+     * the caller waits or advances the clock. The run is deterministic: the same seed and calls produce the same
+     * results. Ports exist only in the virtual network. Use the deployment from one thread.
      *
-     * @param seed where all chance comes from; {@link #seed} has no say here
+     * @param seed the seed for all randomness; it overrides {@link #seed}
      */
     public EmbeddedRedis startStepped(long seed) {
         return (EmbeddedRedis) spec().startStepped(seed);

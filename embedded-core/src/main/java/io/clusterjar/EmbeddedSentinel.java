@@ -8,16 +8,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Masters and replicas in this JVM, with sentinels that watch them and make a replica master when one is down. Real clients
- * ask the sentinels over real ports; the test owns the network, the clock and everybody's life.
+ * A Redis Sentinel deployment in this JVM: masters, replicas and the sentinels that monitor them. Ordinary clients
+ * connect over TCP, while the test controls the network, the clock and node failures.
  *
  * <pre>{@code
  * try (var redis = EmbeddedSentinel.builder().masters("mymaster", "orders").replicas(2).sentinels(3).quorum(2).start()) {
- *     ClusterNode old = redis.masterOf("mymaster");
+ *     ClusterNode old = redis.masterNamed("mymaster");
  *     old.crash();
  *     redis.await().fastForward().masterOf("mymaster").isNot(old);
  * }
  * }</pre>
+ *
+ * <p>See {@link RedisDeployment} for thread safety.
  *
  * @since 0.1.0
  */
@@ -37,19 +39,21 @@ public final class EmbeddedSentinel extends RedisDeployment {
                 .toList();
     }
 
-    /** Says what to start. */
+    /** Returns a new builder. The default is the master {@code mymaster}, one replica and three sentinels. */
     public static EmbeddedSentinelBuilder builder() {
         return new EmbeddedSentinelBuilder();
     }
 
-    // ---- sentinels
-
-    /** All sentinels: {@code sentinel-1} and so on. */
+    /** Returns all sentinels. They are named {@code sentinel-1}, {@code sentinel-2} and so on. */
     public List<SentinelNode> sentinels() {
         return sentinels;
     }
 
-    /** The sentinel at {@code index}, from 0. */
+    /**
+     * Returns the sentinel at a zero-based index.
+     *
+     * @throws IllegalArgumentException if the index is out of range
+     */
     public SentinelNode sentinel(int index) {
         if (index < 0 || index >= sentinels.size()) {
             throw new IllegalArgumentException("index=" + index + " is not within 0 to " + (sentinels.size() - 1));
@@ -57,22 +61,22 @@ public final class EmbeddedSentinel extends RedisDeployment {
         return sentinels.get(index);
     }
 
-    /** The addresses of all sentinels as {@code host:port}, which is what clients want for a start. */
+    /** Returns the addresses of all sentinels as {@code host:port}, for configuring a client. */
     public List<String> sentinelAddresses() {
         return sentinels.stream().map(ServerNode::address).toList();
     }
 
     /**
-     * The password that clients need to ask the sentinels, as these were told it at the start ({@code requirepass}); empty
-     * when they need none. That of the Redis nodes is {@link #password}.
+     * Returns the sentinels' initial {@code requirepass}, or an empty string if there is none. {@link #password}
+     * returns the password of the Redis nodes.
      */
     public String sentinelPassword() {
         return sentinelPassword;
     }
 
     /**
-     * Tells {@code listener} what the sentinels tell their subscribers and scripts, from now on until {@link #reset}, or
-     * until what is returned is closed.
+     * Registers a listener for the events and script calls of all sentinels. It stays registered until the returned
+     * registration is closed or {@link #reset} is called.
      */
     public SentinelListener.Registration listen(SentinelListener listener) {
         Objects.requireNonNull(listener, "listener");
@@ -85,7 +89,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
 
     private final class Ear implements DeploymentListener, SentinelListener.Registration {
         private final SentinelListener listener;
-        /** Changed while the sentinels stand still. */
+        /** Modified at safepoints only. */
         private boolean gone;
 
         Ear(SentinelListener listener) {
@@ -120,13 +124,11 @@ public final class EmbeddedSentinel extends RedisDeployment {
 
     @Override
     public void reset() {
-        ears.forEach(Ear::close); // they belong to a test that is over
+        ears.forEach(Ear::close); // listeners belong to the previous test
         super.reset();
     }
 
-    // ---- masters
-
-    /** The names of the masters that were asked for. */
+    /** Returns the configured master names. */
     public List<String> masterNames() {
         return names;
     }
@@ -142,7 +144,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
         Objects.requireNonNull(name, "name");
         ClusterNode named = query(() -> namedOrNull(name));
         if (named == null) {
-            throw new ClusterjarException("no sentinel tells who is master of " + name + "\n" + describe());
+            throw new ClusterjarException("No running sentinel reports a master for " + name + "\n" + describe());
         }
         return named;
     }
@@ -157,10 +159,10 @@ public final class EmbeddedSentinel extends RedisDeployment {
         return masterNamed(name);
     }
 
-    /** Whom the running sentinels name, the one with the newest configuration first. */
+    /** Returns the master reported by the running sentinel with the highest configuration epoch. */
     private @Nullable ClusterNode namedOrNull(String name) {
         if (!names.contains(name)) {
-            throw new IllegalArgumentException("name=" + name + " is none of " + names);
+            throw new IllegalArgumentException("name=" + name + " is not one of " + names);
         }
         SentinelNode newest = null;
         for (SentinelNode sentinel : sentinels) {
@@ -171,10 +173,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
         return newest == null ? null : newest.masterOrNull(name);
     }
 
-    /**
-     * Whom the sentinels name, for others may have been masters at the start; the first ones while no sentinel runs. In
-     * the order of their names.
-     */
+    /** Returns the current master for each name, or the initial master if no sentinel is running. */
     @Override
     List<ClusterNode> mastersForProxies() {
         return query(() -> names.stream().map(this::namedOrFirst).toList());
@@ -185,7 +184,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
         return named == null ? nodes().get(names.indexOf(name)) : named;
     }
 
-    /** Only one that runs and is a master itself. */
+    /** Returns the reported master only if it is running and has the master role. */
     @Override
     @Nullable
     ClusterNode masterOrNull(String key) {
@@ -228,7 +227,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
         });
     }
 
-    /** All agree who is master, nobody seems down who runs, and the replicas follow. */
+    /** Requires that the sentinels agree on each master, suspect no running node, and that replicas are in sync. */
     @Override
     boolean converged() {
         for (String name : names) {
@@ -245,7 +244,7 @@ public final class EmbeddedSentinel extends RedisDeployment {
         return nodes().stream().filter(ClusterNode::isRunning).noneMatch(this::isAstray) && replicated();
     }
 
-    /** Whether a running node is held for down, follows nobody who runs, or is a master whom no sentinel names. */
+    /** Returns true if a node is suspected, or is neither a reported master nor the replica of one. */
     private boolean isAstray(ClusterNode node) {
         boolean named = names.stream().anyMatch(name -> masterOrNull(name) == node);
         boolean follows = node.master()

@@ -9,6 +9,7 @@ import io.clusterjar.launch.LaunchSpec;
 import io.clusterjar.launch.SentinelShape;
 import io.clusterjar.net.Address;
 import io.clusterjar.time.TimeLimits;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,9 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Says what masters, replicas and sentinels to start.
- *
- * <p>Not for use by several threads.
+ * A builder for {@link EmbeddedSentinel}. This class is not thread-safe.
  *
  * @since 0.1.0
  */
@@ -71,20 +70,20 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /**
-     * The names under which clients ask for the masters; one master each. {@code mymaster} by default.
+     * Sets the master names. One master is started per name. The default is {@code mymaster}.
      *
-     * @param names one or more, all different, of letters, digits, {@code .}, {@code -} and {@code _}
+     * @param names one or more distinct names of letters, digits, {@code .}, {@code -} and {@code _}
      */
     public EmbeddedSentinelBuilder masters(String... names) {
         Objects.requireNonNull(names, "names");
         List<String> all = List.of(names);
         if (all.isEmpty() || Set.copyOf(all).size() != all.size()) {
-            throw new IllegalArgumentException("names=" + all + " is empty or names a master twice");
+            throw new IllegalArgumentException("names=" + all + " must be non-empty and free of duplicates");
         }
         for (String name : all) {
             if (!name.matches("[A-Za-z0-9._-]+")) {
                 throw new IllegalArgumentException(
-                        "name=" + name + " is not made of letters, digits, '.', '-' and '_'");
+                        "name=" + name + " may contain only letters, digits, '.', '-' and '_'");
             }
         }
         masters = all;
@@ -92,9 +91,9 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /**
-     * How many replicas each master has. 1 by default.
+     * Sets the number of replicas of each master. The default is 1.
      *
-     * @param replicas 0 or more
+     * @param replicas 0 to 999
      */
     public EmbeddedSentinelBuilder replicas(int replicas) {
         if (replicas < 0 || replicas > MAX_REPLICAS) {
@@ -105,9 +104,9 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /**
-     * How many sentinels watch the masters. 3 by default. More than half of them have to be alive for a fail-over.
+     * Sets the number of sentinels. The default is 3. A failover needs a majority of them.
      *
-     * @param sentinels 1 or more
+     * @param sentinels 1 to 99
      */
     public EmbeddedSentinelBuilder sentinels(int sentinels) {
         if (sentinels < 1 || sentinels > MAX_SENTINELS) {
@@ -118,34 +117,34 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /**
-     * How many sentinels have to agree that a master is down. More than half of them by default.
+     * Sets the number of sentinels that must agree that a master is down. The default is a majority.
      *
-     * @param quorum 1 or more, at most as many as there are sentinels
+     * @param quorum 1 to the number of sentinels
      */
     public EmbeddedSentinelBuilder quorum(int quorum) {
         if (quorum < 1) {
-            throw new IllegalArgumentException("quorum=" + quorum + " is not 1 or more");
+            throw new IllegalArgumentException("quorum=" + quorum + " must be 1 or more");
         }
         this.quorum = quorum;
         return this;
     }
 
     /**
-     * After how long without an answer a sentinel holds a server for down: {@code down-after-milliseconds}. 30 s by
-     * default, as in Redis; a test either shortens it or lets the clock run ahead. Below 2 s a master may seem down right
-     * after it took over, as pings are a second apart.
+     * Sets {@code down-after-milliseconds}, after which a sentinel marks an unresponsive server as down. The default is
+     * 30 seconds, as in Redis. Sentinels ping once per second, so below 2 seconds a newly promoted master can appear to
+     * be down.
      *
-     * @param time 1 ms or more
+     * @param time at least 1 ms
      */
     public EmbeddedSentinelBuilder downAfter(Duration time) {
         return sentinelConfig("down-after-milliseconds", millis("time", time));
     }
 
     /**
-     * How long steps of a fail-over may take, and half the time after which another one is tried:
-     * {@code failover-timeout}. 3 minutes by default, as in Redis.
+     * Sets {@code failover-timeout}, which limits the steps of a failover. A failover is retried after twice this time.
+     * The default is 3 minutes, as in Redis.
      *
-     * @param time 1 ms or more
+     * @param time at least 1 ms
      */
     public EmbeddedSentinelBuilder failoverTimeout(Duration time) {
         return sentinelConfig("failover-timeout", millis("time", time));
@@ -154,21 +153,21 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     private static String millis(String name, Duration time) {
         Objects.requireNonNull(time, name);
         if (TimeLimits.check(name, time).toMillis() < 1) {
-            throw new IllegalArgumentException(name + "=" + time + " is not 1 ms or more");
+            throw new IllegalArgumentException(name + "=" + Durations.format(time) + " must be at least 1ms");
         }
         return Long.toString(time.toMillis());
     }
 
     /**
-     * Sets an option of every sentinel, as in a {@code sentinel.conf}: one about masters counts for all of them, as
-     * {@code parallel-syncs}; others are the sentinel's own, as {@code announce-ip} or {@code requirepass}.
+     * Sets a {@code sentinel.conf} option on every sentinel. A per-master option such as {@code parallel-syncs} applies
+     * to all masters. Server parameters such as {@code requirepass} are accepted too.
      *
      * <p>Sentinels authenticate to the nodes with {@code auth-user} and {@code auth-pass}, which default to the nodes'
      * {@code masteruser} and {@code masterauth}. With {@code auth-pass} alone they use the default user. They
      * authenticate to each other with {@code sentinel-user} and {@code sentinel-pass}.
      *
-     * @throws IllegalArgumentException when there is no such option, or it cannot have that value; of some options that
-     *     is found at the start
+     * @throws IllegalArgumentException if the option is unknown or the value is invalid; some values are validated only
+     *     at the start
      */
     public EmbeddedSentinelBuilder sentinelConfig(String name, String value) {
         Objects.requireNonNull(name, "name");
@@ -213,10 +212,10 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /**
-     * The port of the first sentinel; the others have the ports that follow it. Without it ports are chosen that are free.
-     * {@link #port} and {@link #ports} are about the Redis nodes.
+     * Assigns consecutive ports to the sentinels. By default, free ports are chosen. {@link #port} and {@link #ports}
+     * apply to the Redis nodes only.
      *
-     * @param firstPort 1 to 65535
+     * @param firstPort the port of the first sentinel, 1 to 65535
      */
     public EmbeddedSentinelBuilder sentinelPort(int firstPort) {
         if (firstPort < 1 || firstPort > Address.MAX_PORT) {
@@ -227,9 +226,9 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /**
-     * Lets sentinels run {@code notification-script} and {@code client-reconfig-script} as processes of this machine.
-     * Without it nothing is run, as if each script had done its work at once; {@link EmbeddedSentinel#listen} tells what
-     * would have been run.
+     * Lets sentinels run {@code notification-script} and {@code client-reconfig-script} as operating system processes.
+     * By default, scripts are not run and count as successful. {@link EmbeddedSentinel#listen} reports the calls in
+     * both cases.
      */
     public EmbeddedSentinelBuilder runScripts() {
         runsScripts = true;
@@ -241,11 +240,11 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         int needed = quorum == 0 ? sentinels / 2 + 1 : quorum;
         if (needed > sentinels) {
             throw new IllegalArgumentException(
-                    "quorum=" + needed + " is more than sentinels=" + sentinels + ": no master could ever be down");
+                    "quorum=" + needed + " is more than sentinels=" + sentinels + ": the quorum could never be reached");
         }
         if (sentinelPort + sentinels - 1 > Address.MAX_PORT) {
-            throw new IllegalArgumentException("sentinelPort=" + sentinelPort + " leaves no room for " + sentinels
-                    + " sentinels up to " + Address.MAX_PORT);
+            throw new IllegalArgumentException("sentinelPort=" + sentinelPort + " is too high for " + sentinels
+                    + " sentinels: ports end at " + Address.MAX_PORT);
         }
         ClusterShape shape = EmbeddedClusterBuilder.shape(masters.size(), replicas);
         LaunchSpec launch = launch(shape.nodes(), false);
@@ -271,14 +270,14 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
         return complete;
     }
 
-    /** Nodes have this mistake, and sentinels as well. */
+    /** Injects the bug into the sentinels as well. */
     @Override
     EmbeddedSentinelBuilder plant(Flaw flaw) {
         sentinelConfig.plant(flaw);
         return super.plant(flaw);
     }
 
-    /** What stands in the file of a new sentinel: options, and by what password and names the nodes obey. */
+    /** Returns the initial {@code sentinel.conf} lines: options, credentials and renamed commands. */
     private List<String> lines(ServerConfig nodes) {
         String password = options.getOrDefault(AUTH_PASS, nodes.asWritten(ConfigKey.MASTERAUTH));
         String user = options.getOrDefault(
@@ -321,22 +320,21 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     }
 
     /**
-     * Starts nodes and sentinels. When this returns, masters take writes, every replica is in sync, and every sentinel
-     * knows them and the other sentinels.
+     * Starts the nodes and sentinels. On return, the masters accept writes, every replica is in sync, and every
+     * sentinel has discovered all nodes and all other sentinels.
      *
-     * @throws StartFailedException when a port that was asked for is taken, or a file cannot be used; everything
-     *     already started is stopped
+     * @throws StartFailedException if a port is in use or a file is unusable; nothing is left running
      */
     public EmbeddedSentinel start() {
         return (EmbeddedSentinel) spec().start();
     }
 
     /**
-     * The same deployment in virtual time on the caller's thread: no ports, no threads, and nothing happens but while
-     * the caller waits for something or advances the clock. The same seed and the same calls give the same run, to the
-     * byte. Ports that were chosen are addresses in the virtual network only. One thread uses it.
+     * Starts the deployment in virtual time on the calling thread, without sockets or threads. Time passes only while
+     * the caller waits or advances the clock. The run is deterministic: the same seed and calls produce the same
+     * results. Ports exist only in the virtual network. Use the deployment from one thread.
      *
-     * @param seed where all chance comes from; {@link #seed} has no say here
+     * @param seed the seed for all randomness; it overrides {@link #seed}
      */
     public EmbeddedSentinel startStepped(long seed) {
         return (EmbeddedSentinel) spec().startStepped(seed);

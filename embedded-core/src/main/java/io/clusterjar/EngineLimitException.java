@@ -3,8 +3,8 @@ package io.clusterjar;
 import io.clusterjar.launch.process.NotAllowedException;
 
 /**
- * Something was asked of nodes that their {@link NodeEngine} cannot do; the message says which one can. JUnit's extensions
- * make an aborted test of it, not a failed one.
+ * Thrown if the {@link NodeEngine} does not support an operation. The message names an engine that does. The JUnit
+ * extensions report the test as aborted instead of failed.
  *
  * @since 0.1.0
  */
@@ -15,16 +15,16 @@ public final class EngineLimitException extends ClusterjarException {
         super(message);
     }
 
-    /** Only nodes of ours can do it. */
+    /** Reports a feature that requires embedded nodes. */
     static EngineLimitException embeddedOnly(String what, NodeEngine present) {
         return new EngineLimitException(
-                what + " needs nodes within this JVM (engine EMBEDDED), and these are " + describe(present));
+                what + " requires engine EMBEDDED, but the deployment uses " + describe(present));
     }
 
-    /** It takes nodes whose lives and network are the deployment's. */
+    /** Reports a feature that requires nodes started by the deployment. */
     static EngineLimitException ownOnly(String what) {
         return new EngineLimitException(
-                what + " needs nodes that were started for the test (engine EMBEDDED or PROCESS)," + " and these are "
+                what + " requires engine EMBEDDED or PROCESS," + " but the deployment uses "
                         + describe(NodeEngine.EXTERNAL));
     }
 
@@ -37,22 +37,22 @@ public final class EngineLimitException extends ClusterjarException {
 
     private static String describe(NodeEngine present) {
         return switch (present) {
-            case EMBEDDED -> "in it";
-            case PROCESS -> "processes of a real server";
-            case EXTERNAL -> "servers that ran before it (engine EXTERNAL)";
+            case EMBEDDED -> "engine EMBEDDED";
+            case PROCESS -> "engine PROCESS (real server processes)";
+            case EXTERNAL -> "engine EXTERNAL (existing servers)";
         };
     }
 
-    /** Servers that are there already do not fit, or nobody has allowed it. */
+    /** Reports that external servers do not match the test, or that a change to them is not permitted. */
     static EngineLimitException of(NotAllowedException refusal) {
         String allow = NodeEngine.EXTERNAL_DATA_PROPERTY;
         return new EngineLimitException(refusal.getMessage()
                 + switch (refusal.reason()) {
-                    case UNFIT -> ". Engines EMBEDDED and PROCESS start what a test wants";
+                    case UNFIT -> ". Use engine EMBEDDED or PROCESS to start matching servers";
                     case KEYS ->
-                        ". " + allow + "=flush lets tests remove all keys, " + allow
-                                + "=keep lets them run beside these";
-                    case SETTINGS -> ". " + allow + "=flush lets tests change it for their time, and remove all keys";
+                        ". Set " + allow + "=flush to delete all keys, or " + allow
+                                + "=keep to run with the existing keys";
+                    case SETTINGS -> ". Set " + allow + "=flush to allow temporary changes; this also deletes all keys";
                 });
     }
 }

@@ -15,20 +15,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client inside the JVM: no socket, no thread, some hundred nanoseconds a command. It speaks the nodes' own protocol
- * and follows their redirects, but stands inside the node that it asks: no fault of the network comes between.
+ * An in-process client for inspecting data in tests and for applications that embed Redis. It uses no socket or thread,
+ * and a command takes a few hundred nanoseconds. It follows cluster redirects. Network faults do not affect it.
  *
- * <p>When its connection is lost, as when the node was started again, the next command comes by a new one. A client of a
- * single node has told that again by then what it was told before: user, database, protocol, name. A transaction is lost
- * with its connection, and the next command says so.
+ * <p>If the connection is lost, for example in a restart, the next command reconnects. A single-node client then
+ * restores its user, database, protocol version and name. An open transaction is lost, and the next command reports
+ * that.
  *
- * <p>For tests that look at what is stored, and for applications at the edge that keep their data in the same process.
- * Not for use by several threads at once; each takes its own.
+ * <p>This class is not thread-safe. Use one client per thread.
  *
  * @since 0.1.0
  */
 public final class LocalClient implements AutoCloseable {
-    /** How long a command may wait for its reply, in real time. */
+    /** The maximum time that a command waits for its reply, in real time. */
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final int MAX_REDIRECTS = 16;
@@ -39,12 +38,12 @@ public final class LocalClient implements AutoCloseable {
     private final ClusterNode[] owners;
     private @Nullable Requests requests;
 
-    /** A client of one node, or of all when {@code only} is null, for whoever holds the deployment. */
+    /** Creates a client of one node, or of the whole cluster if {@code only} is null. */
     LocalClient(RedisDeployment deployment, @Nullable ServerNode only) {
         this(deployment, only, new LocalLinks(deployment.launcher()));
     }
 
-    /** The same for a user of the nodes. */
+    /** Creates a client that authenticates as an ACL user. */
     LocalClient(RedisDeployment deployment, @Nullable ServerNode only, String user, String password) {
         this(
                 deployment,
@@ -63,63 +62,67 @@ public final class LocalClient implements AutoCloseable {
     }
 
     /**
-     * Runs a command on the node that serves its first key; one without a key on one of the masters. A client of a
-     * single node runs all on that, and by one connection: a transaction from MULTI to EXEC as well.
+     * Executes a command. A cluster client routes it by its first key, or to any master if it has no key. A single-node
+     * client uses one connection and therefore supports transactions.
      *
+     * @param words the command and its arguments
      * @return a {@code String}, {@code Long}, {@code Double}, {@code Boolean}, {@code List}, {@code Map}, {@code Set}
      *     or null
-     * @throws RedisErrorException when the reply is an error that is no redirect
-     * @throws IllegalArgumentException when the command does not fit this client: one that is followed by messages,
-     *     such as SUBSCRIBE; for a client of a whole cluster also one that is about a single connection, such as MULTI
-     *     and WAIT
-     * @throws IllegalStateException when the node does not run, or does not answer within {@link #TIMEOUT}, or this
+     * @throws RedisErrorException if the reply is an error other than a redirect
+     * @throws IllegalArgumentException if the command streams messages, such as {@code SUBSCRIBE}, or if a cluster
+     *     client is given a command that depends on one connection, such as {@code MULTI} or {@code WAIT}
+     * @throws IllegalStateException if the node is not running or does not reply within {@link #TIMEOUT}, or if this
      *     client is closed
      */
     public @Nullable Object execute(String... words) {
         return JavaReply.of(run(Words.utf8(words)), RedisErrorException::new);
     }
 
-    /** As {@link #execute(String...)}, in bytes; strings of the reply are {@code byte[]}. */
+    /**
+     * Executes a binary command like {@link #execute(String...)}. Strings in the reply are returned as {@code byte[]}.
+     */
     public @Nullable Object executeBytes(byte[]... words) {
         Words.check("words", words);
         return JavaReply.inBytes(run(words), RedisErrorException::new);
     }
 
-    /** {@code GET}. */
+    /** Executes {@code GET} and returns the value, or null if the key does not exist. */
     public @Nullable String get(String key) {
         Objects.requireNonNull(key, "key");
         return (String) execute("GET", key);
     }
 
-    /** {@code SET}. */
+    /** Executes {@code SET}. */
     public void set(String key, String value) {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(value, "value");
         execute("SET", key, value);
     }
 
-    /** {@code INCR}; the new value. */
+    /** Executes {@code INCR} and returns the new value. */
     public long incr(String key) {
         Objects.requireNonNull(key, "key");
         return number(execute("INCR", key));
     }
 
-    /** {@code DEL}; whether the key was there. */
+    /** Executes {@code DEL} and returns true if the key existed. */
     public boolean del(String key) {
         Objects.requireNonNull(key, "key");
         return number(execute("DEL", key)) == 1;
     }
 
-    /** {@code EXISTS}. */
+    /**
+     * Executes {@code EXISTS} and returns true if the key exists.
+     */
     public boolean exists(String key) {
         Objects.requireNonNull(key, "key");
         return number(execute("EXISTS", key)) == 1;
     }
 
     /**
-     * {@code EVAL}, on the node that serves the first of {@code keys}.
+     * Executes {@code EVAL} on the node that serves the first key.
      *
-     * @return what {@link #execute} would
+     * @return the reply, converted as by {@link #execute}
      */
     public @Nullable Object eval(String script, List<String> keys, String... arguments) {
         return execute(ScriptCall.words(script, keys, arguments));
@@ -129,7 +132,7 @@ public final class LocalClient implements AutoCloseable {
         if (reply instanceof Long value) {
             return value;
         }
-        throw new ClusterjarException("reply=" + reply + " is no integer");
+        throw new ClusterjarException("reply=" + reply + " is not an integer");
     }
 
     private RespValue run(byte[][] words) {
@@ -137,7 +140,7 @@ public final class LocalClient implements AutoCloseable {
         Requests.Effect effect = known.look(words);
         if (effect == Requests.Effect.TALKS) {
             throw new IllegalArgumentException("words[0]=" + Bytes.text(words[0])
-                    + ": this client gets one reply for each request, and no messages; connect a real "
+                    + ": LocalClient does not support commands that stream messages; connect a network "
                     + "client to addresses()");
         }
         if (only != null) {
@@ -147,13 +150,13 @@ public final class LocalClient implements AutoCloseable {
         }
         if (effect != Requests.Effect.NONE && effect != Requests.Effect.MARKS) {
             throw new IllegalArgumentException("words[0]=" + Bytes.text(words[0])
-                    + " is about one connection, and this client has one to each node; "
-                    + "masterOf(key).client() has just one");
+                    + " needs a single connection, but a cluster client has one per node; "
+                    + "use masterOf(key).client()");
         }
         return follow(known.slotOf(words), words);
     }
 
-    /** The nodes' own table, which is the same on all of them. */
+    /** Returns the command metadata, which is identical on all nodes. */
     private Requests requests() {
         Requests known = requests;
         if (known == null) {
@@ -179,7 +182,7 @@ public final class LocalClient implements AutoCloseable {
             ClusterNode next =
                     switch (error.code()) {
                         case "MOVED", "ASK" -> target(error.text());
-                        case "CLUSTERDOWN" -> slot < 0 ? node : findOwner(slot); // it may be cut off from a new owner
+                        case "CLUSTERDOWN" -> slot < 0 ? node : findOwner(slot); // the node may be partitioned from the new owner
                         default -> node;
                     };
             asking = error.code().equals("ASK");
@@ -191,7 +194,7 @@ public final class LocalClient implements AutoCloseable {
                 owners[slot] = node;
             }
         }
-        throw new ClusterjarException("more than " + MAX_REDIRECTS + " redirects\n" + deployment.describe());
+        throw new ClusterjarException("The command was not served after more than " + MAX_REDIRECTS + " redirects\n" + deployment.describe());
     }
 
     private RespValue ask(ServerNode node, byte[]... words) {
@@ -226,15 +229,15 @@ public final class LocalClient implements AutoCloseable {
         return found != null ? found : anyMaster();
     }
 
-    /** A running master; when there is none, a running replica, which will say so. */
+    /** Returns a running master, or else a running replica, which will reply with an error. */
     private ClusterNode anyMaster() {
         List<ClusterNode> masters = deployment.masters();
         return Stream.concat(masters.stream(), deployment.nodes().stream().filter(ClusterNode::isRunning))
                 .findFirst()
-                .orElseThrow(() -> new ClusterjarException("no node runs\n" + deployment.describe()));
+                .orElseThrow(() -> new ClusterjarException("No node is running\n" + deployment.describe()));
     }
 
-    /** Leaves the nodes. Closing twice is fine. */
+    /** Closes the client's connections. This method is idempotent. */
     @Override
     public void close() {
         links.close();

@@ -12,7 +12,9 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * A predixy (7.0): one address for clients that know nothing of a cluster, of sentinels or of replicas.
+ * The configuration of an emulated predixy 7.0, which gives clients one address for a cluster, a Sentinel deployment or
+ * fixed groups. The emulation is experimental: it follows predixy's documentation and has not been compared with the
+ * real program.
  *
  * <pre>{@code
  * try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start()) {
@@ -21,34 +23,31 @@ import java.util.function.Function;
  * }
  * }</pre>
  *
- * <p>The nodes of the deployment stand for the servers that the file names, in their order.
+ * <p>The deployment's nodes replace the servers in the file, in order. Instances are immutable and thread-safe.
  *
  * @since 0.1.0
  */
 public final class Predixy extends ProxySpec {
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** What it is told before a deployment. */
+    /** Creates the configuration for a given deployment. */
     private final Function<RedisDeployment, PredixyConfig> config;
 
     private Predixy(Function<RedisDeployment, PredixyConfig> config) {
         this.config = config;
     }
 
-    /**
-     * Predixy's defaults before all nodes, on a port that is free: a cluster pool, a sentinel pool or groups that are
-     * fixed, as the deployment is.
-     */
+    /** Returns predixy's defaults on a free port, with a cluster, Sentinel or fixed pool to match the deployment. */
     public static Predixy defaults() {
         return new Predixy(
                 deployment -> PredixyConfig.of("defaults", fitting(deployment)).at(new Address(LOOPBACK, 0)));
     }
 
     /**
-     * What a {@code predixy.conf} says; an {@code Include} is relative to the file that contains it.
+     * Reads a {@code predixy.conf}. An {@code Include} is relative to the file that contains it.
      *
-     * @throws IllegalArgumentException when predixy would not start with it
-     * @throws java.io.UncheckedIOException when it cannot be read
+     * @throws IllegalArgumentException if the configuration is invalid
+     * @throws java.io.UncheckedIOException if a file cannot be read
      */
     public static Predixy config(Path predixyConf) {
         Objects.requireNonNull(predixyConf, "predixyConf");
@@ -59,30 +58,30 @@ public final class Predixy extends ProxySpec {
         return new Predixy(deployment -> before(deployment, read));
     }
 
-    /** As {@link #config(Path)}, of its text, which includes no files. */
+    /** Parses the text of a {@code predixy.conf}, like {@link #config(Path)}. The text cannot include files. */
     public static Predixy config(String text) {
         Objects.requireNonNull(text, "text");
         PredixyConfig read = PredixyConfig.of("predixy.conf", text);
         return new Predixy(deployment -> before(deployment, read));
     }
 
-    /** The same with a line of its server pool said otherwise, as in {@code with("MasterReadPriority", "0")}. */
+    /** Returns a copy with a server pool directive changed, as in {@code with("MasterReadPriority", "0")}. */
     public Predixy with(String name, String value) {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(value, "value");
         return new Predixy(config.andThen(known -> known.with(name, value)));
     }
 
-    /** The same with further lines at the end of its file, as {@code Authority { .. }}. */
+    /** Returns a copy with lines appended to the configuration, such as an {@code Authority} block. */
     public Predixy and(String lines) {
         Objects.requireNonNull(lines, "lines");
         return new Predixy(config.andThen(known -> known.and(lines)));
     }
 
     /**
-     * The same on another port of the loopback.
+     * Returns a copy that listens on the given loopback port.
      *
-     * @param port 0 for one that is free
+     * @param port 1 to 65535, or 0 for a free port
      */
     public Predixy port(int port) {
         Address door = new Address(LOOPBACK, checkedPort(port));
@@ -99,7 +98,7 @@ public final class Predixy extends ProxySpec {
         return known.stream().map(node -> node.member().address()).toList();
     }
 
-    /** Each master with its replicas. */
+    /** Returns the addresses of each master and its replicas. */
     private static List<List<Address>> groups(RedisDeployment deployment) {
         List<List<Address>> groups = new ArrayList<>();
         for (ClusterNode master : deployment.mastersForProxies()) {

@@ -8,19 +8,17 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A proxy of a deployment, which clients connect to in place of the servers behind it. What a test does to it is the
- * same for all servers and stands in {@link ServerNode}; a fault between it and one of its servers is one of the network,
- * as any other.
+ * A running proxy in a deployment. It supports the node faults of {@link ServerNode}, and network faults apply to its
+ * links to the servers.
  *
- * <p>It lives as long as its deployment, through every {@link RedisDeployment#reset}, unless it is closed. Tests that
- * share a deployment close their own:
+ * <p>A proxy survives {@link RedisDeployment#reset}, so tests that share a deployment should close their proxies:
  *
  * <pre>{@code
  * try (ProxyNode proxy = redis.proxy(Twemproxy.config(Path.of("nutcracker.yml")))) { ... }
  * }</pre>
  *
- * <p>A twemproxy, or a predixy with fixed groups, that was opened after a fail-over leads to masters that a reset makes
- * replicas again. Close it before: its clients would hear {@code READONLY}.
+ * <p>A twemproxy, or a predixy with fixed groups, keeps the masters that it started with. If it was started after a
+ * failover, close it before a reset, or its clients will get {@code READONLY} errors.
  *
  * @since 0.1.0
  */
@@ -30,35 +28,35 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
     }
 
     /**
-     * The port of a twemproxy's pool.
+     * Returns the port of a twemproxy pool.
      *
-     * @param pool its name in the file
-     * @throws IllegalArgumentException when there is none of that name; the message names those that there are
-     * @throws IllegalStateException when it is down
+     * @param pool the name of the pool in the configuration
+     * @throws IllegalArgumentException if there is no such pool
+     * @throws IllegalStateException if the proxy is down or is not a twemproxy
      */
     public int port(String pool) {
         Objects.requireNonNull(pool, "pool");
         Map<String, Address> doors = deployment().query(() -> nutcracker().doors());
         Address door = doors.get(pool);
         if (door == null) {
-            throw new IllegalArgumentException("pool=" + pool + " is none of " + doors.keySet());
+            throw new IllegalArgumentException("pool=" + pool + " is not one of " + doors.keySet());
         }
         return door.port();
     }
 
     /**
-     * The port on which a twemproxy tells its statistics to whoever connects.
+     * Returns the statistics port of a twemproxy.
      *
-     * @throws IllegalStateException when it is down
+     * @throws IllegalStateException if the proxy is down or is not a twemproxy
      */
     public int statsPort() {
         return deployment().query(() -> nutcracker().statsAddress().port());
     }
 
     /**
-     * What it tells of itself now: the JSON of a twemproxy, the INFO of a predixy.
+     * Returns the current statistics: JSON for twemproxy, {@code INFO} text for predixy.
      *
-     * @throws IllegalStateException when it is down
+     * @throws IllegalStateException if the proxy is down
      */
     public String stats() {
         return deployment()
@@ -68,8 +66,8 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
     }
 
     /**
-     * A client of this proxy inside the JVM, of the first pool of a twemproxy; also in virtual time. The caller closes
-     * it.
+     * Returns a new in-process client of this proxy, which also works in virtual time. For a twemproxy it uses the
+     * first pool. The caller must close it.
      */
     public LocalClient client() {
         deployment().checkOpen();
@@ -77,8 +75,8 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
     }
 
     /**
-     * Ends it for good, where {@link #stop} lets it come back: another proxy can have its ports, and
-     * {@link RedisDeployment#servers} names it no more. Closing twice is fine.
+     * Stops the proxy permanently, releases its ports and removes it from {@link RedisDeployment#servers}. Use
+     * {@link #stop} if you want to restart it. This method is idempotent.
      */
     @Override
     public void close() {
@@ -89,6 +87,6 @@ public final class ProxyNode extends ServerNode implements AutoCloseable {
         if (member().resident() instanceof Nutcracker nutcracker) {
             return nutcracker;
         }
-        throw new ClusterjarException(name() + " is no twemproxy");
+        throw new ClusterjarException(name() + " is not a twemproxy");
     }
 }

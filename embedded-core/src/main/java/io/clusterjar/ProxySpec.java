@@ -3,17 +3,17 @@ package io.clusterjar;
 import io.clusterjar.launch.Place;
 
 /**
- * A proxy that clients connect to in place of the servers: what {@link RedisDeployment#proxy} starts. Immutable.
+ * The immutable configuration of a proxy, for {@link RedisDeployment#proxy}.
  *
  * @since 0.1.0
  */
 public abstract sealed class ProxySpec permits Twemproxy, Predixy {
     ProxySpec() {}
 
-    /** What it is called: {@code twemproxy} or {@code predixy}, with a number behind. */
+    /** Returns the prefix of the proxy's name: {@code twemproxy} or {@code predixy}. */
     abstract String title();
 
-    /** Where it lives, before the nodes of {@code deployment}. */
+    /** Returns the server definition of a proxy in front of {@code deployment}. */
     abstract Place place(RedisDeployment deployment, String name);
 
     static int checkedPort(int port) {

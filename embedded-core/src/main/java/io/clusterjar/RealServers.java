@@ -19,13 +19,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Puts real servers in the places that were planned for nodes of ours. */
+/**
+ * Adapts a launch specification to the engines PROCESS and EXTERNAL.
+ */
 final class RealServers {
     private static final List<String> PROGRAMS = List.of("redis-server", "valkey-server");
 
     private RealServers() {}
 
-    /** The program that is to run. */
+    /** Locates the server executable. */
     private static Path binary() {
         String named = Setting.find(NodeEngine.BINARY_PROPERTY);
         Optional<Path> found = named != null
@@ -38,13 +40,13 @@ final class RealServers {
                         .findFirst();
         return found.orElseThrow(() -> new StartFailedException(
                 named != null
-                        ? NodeEngine.BINARY_PROPERTY + "=" + named + " is no program"
-                        : "engine PROCESS: there is neither of " + PROGRAMS + " on the PATH, and "
-                                + NodeEngine.BINARY_PROPERTY + " names none",
+                        ? NodeEngine.BINARY_PROPERTY + "=" + named + " is not an executable file"
+                        : "engine PROCESS: found none of " + PROGRAMS + " on the PATH. Install one, or set "
+                                + NodeEngine.BINARY_PROPERTY + " to its path",
                 null));
     }
 
-    /** The same places, with processes in them. */
+    /** Returns a specification that runs each node as a child process. */
     static LaunchSpec in(LaunchSpec planned) {
         Processes processes = new Processes(binary());
         return new LaunchSpec(
@@ -57,7 +59,7 @@ final class RealServers {
                 true);
     }
 
-    /** Servers that are there already, in the order of nodes of ours. */
+    /** Returns a specification for the external servers, in the same order as embedded nodes. */
     static LaunchSpec running(LaunchSpec planned, ClusterShape shape, EngineChoice choice) {
         String named = Setting.find(NodeEngine.EXTERNAL_PROPERTY);
         List<String> first = !choice.addresses().isEmpty() || named == null
@@ -65,7 +67,7 @@ final class RealServers {
                 : List.of(named.strip().split("\\s*,\\s*"));
         if (first.isEmpty()) {
             throw new StartFailedException(
-                    "engine EXTERNAL: " + NodeEngine.EXTERNAL_PROPERTY + " names no address", null);
+                    "engine EXTERNAL: " + NodeEngine.EXTERNAL_PROPERTY + " is not set. Set it to host:port, or call external(..)", null);
         }
         ExternalData told = choice.data();
         ExternalData data = told != null ? told : Setting.word(NodeEngine.EXTERNAL_DATA_PROPERTY, ExternalData.REFUSE);
@@ -95,7 +97,7 @@ final class RealServers {
         }
     }
 
-    /** Reads addresses as {@code host:port}. */
+    /** Parses {@code host:port} addresses. */
     static List<Address> addresses(String parameter, List<String> texts) {
         List<Address> addresses = new ArrayList<>();
         for (String text : texts) {
@@ -108,7 +110,7 @@ final class RealServers {
                 colon = -1;
             }
             if (colon < 1) {
-                throw new IllegalArgumentException(parameter + "=" + text + " is no address as in 127.0.0.1:7000");
+                throw new IllegalArgumentException(parameter + "=" + text + " is not a host:port address such as 127.0.0.1:7000");
             }
         }
         return addresses;

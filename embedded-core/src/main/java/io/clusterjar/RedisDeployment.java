@@ -19,20 +19,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Redis nodes in this JVM, their network and their clock: what a cluster and a standalone deployment have in common.
+ * A running set of Redis nodes with their network and clock. This is the base class of cluster, standalone and Sentinel
+ * deployments.
  *
- * <p>Any thread may use it that is not a node's own; calls of several threads come one after the other, each at a
- * moment at which all nodes stand still. After {@link #close()} the nodes' names, addresses and ports are told as
- * before, and what {@link #describe}, {@link #timeline} and the nodes tell of how things stand is how they stood last,
- * with every node down; whatever would ask or change a living node throws {@link IllegalStateException}. Closing again,
- * and closing faults and clients, is fine.
+ * <p>In real time, any thread other than a node's own may call these methods. Concurrent calls are serialised, and each
+ * runs while all nodes are suspended. A deployment in virtual time must be used by one thread.
+ *
+ * <p>After {@link #close()}, names, addresses and ports remain available. {@link #describe}, {@link #timeline} and the
+ * nodes' accessors report the final state, with every node down. Operations that need a running node throw
+ * {@link IllegalStateException}. Faults and clients can still be closed.
  *
  * @since 0.1.0
  */
 public abstract sealed class RedisDeployment implements AutoCloseable
         permits EmbeddedCluster, EmbeddedRedis, EmbeddedSentinel {
     private final Launcher launcher;
-    /** Also of those that have left: the object of a node that comes back is the same. */
+    /** Includes removed servers, so that a restored node keeps its identity. */
     private final List<ServerNode> known = new CopyOnWriteArrayList<>();
 
     private volatile List<ServerNode> servers = List.of();
@@ -64,19 +66,17 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return launcher;
     }
 
-    // ---- nodes
-
-    /** All servers in the order in which they were started: the Redis nodes first, then what stands in front of them. */
+    /** Returns all servers in start order: the Redis nodes, then sentinels and proxies. */
     public List<ServerNode> servers() {
         return servers;
     }
 
-    /** All Redis nodes in the order in which they were started: the first masters first. */
+    /** Returns all Redis nodes in start order, with the initial masters first. */
     public List<ClusterNode> nodes() {
         return nodes;
     }
 
-    /** Somebody may have come or left. At a safepoint. */
+    /** Refreshes the server lists. Must be called at a safepoint. */
     void lookWhoIsThere() {
         servers = Stream.concat(launcher.members().stream(), launcher.proxies().present().stream())
                 .map(this::serverOf)
@@ -98,7 +98,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return server;
     }
 
-    /** The node that has that name, or had it before it left: no name is given twice. */
+    /** Returns the current or removed node with this name. Names are never reused. */
     ClusterNode nodeOnceNamed(String name) {
         return known.stream()
                 .filter(ClusterNode.class::isInstance)
@@ -109,9 +109,9 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * The node of that name ({@code node-1}), node id, or address ({@code 127.0.0.1:7000}).
+     * Returns the node with the given name ({@code node-1}), node ID or address ({@code 127.0.0.1:7000}).
      *
-     * @throws IllegalArgumentException when there is none; the message names those that exist
+     * @throws IllegalArgumentException if there is no such node
      */
     public ClusterNode node(String nameIdOrAddress) {
         Objects.requireNonNull(nameIdOrAddress, "nameIdOrAddress");
@@ -125,21 +125,21 @@ public abstract sealed class RedisDeployment implements AutoCloseable
                 return node;
             }
         }
-        throw new IllegalArgumentException("node=" + nameIdOrAddress + " is none of "
+        throw new IllegalArgumentException("node=" + nameIdOrAddress + " is not one of "
                 + nodes.stream().map(ClusterNode::toString).toList());
     }
 
     /**
-     * Starts a proxy before the nodes, in the same network and by the same clock: clients connect to it instead. It ends
-     * when it is closed, or with the deployment. Its name is {@code twemproxy-1}, {@code predixy-1} and so on.
+     * Starts a proxy in front of the nodes, on the same network and clock. It runs until it or the deployment is
+     * closed. Proxies are named {@code twemproxy-1}, {@code predixy-1} and so on.
      *
      * <pre>{@code
      * ProxyNode proxy = redis.proxy(Twemproxy.defaults());
      * redis.network().partition(proxy, redis.node(1));
      * }</pre>
      *
-     * @throws StartFailedException when a port that was asked for is taken
-     * @throws IllegalArgumentException when it does not fit the deployment
+     * @throws StartFailedException if a requested port is in use
+     * @throws IllegalArgumentException if the configuration does not match the deployment
      */
     public ProxyNode proxy(ProxySpec spec) {
         Objects.requireNonNull(spec, "spec");
@@ -163,14 +163,18 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         }
     }
 
-    /** Who stands for the servers of a proxy: the masters as they were started; in a cluster, as they are now. */
+    /** Returns the backends for a proxy: the current masters of a cluster, or else the initial masters. */
     List<ClusterNode> mastersForProxies() {
         return this instanceof EmbeddedCluster
                 ? masters()
                 : nodes.stream().filter(node -> node.member().beginsAsMaster()).toList();
     }
 
-    /** The node at {@code index}, from 0. */
+    /**
+     * Returns the node at a zero-based index.
+     *
+     * @throws IllegalArgumentException if the index is out of range
+     */
     public ClusterNode node(int index) {
         List<ClusterNode> all = nodes;
         if (index < 0 || index >= all.size()) {
@@ -179,7 +183,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return all.get(index);
     }
 
-    /** The running nodes that hold themselves for masters. */
+    /** Returns the running nodes that report the master role. */
     public List<ClusterNode> masters() {
         return query(() -> nodes.stream()
                 .filter(ClusterNode::isRunning)
@@ -187,7 +191,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
                 .toList());
     }
 
-    /** The running nodes that hold themselves for replicas. */
+    /** Returns the running nodes that report the replica role. */
     public List<ClusterNode> replicas() {
         return query(() -> nodes.stream()
                 .filter(ClusterNode::isRunning)
@@ -195,7 +199,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
                 .toList());
     }
 
-    /** The running replicas of {@code master}, as they themselves see it. */
+    /** Returns the running nodes that report {@code master} as their master. */
     public List<ClusterNode> replicasOf(ClusterNode master) {
         ClusterNode.requireIn(this, "master", master);
         return query(() -> nodes.stream()
@@ -204,27 +208,24 @@ public abstract sealed class RedisDeployment implements AutoCloseable
                 .toList());
     }
 
-    /** The addresses of all nodes as {@code host:port}, which is what most clients want for a start. */
+    /** Returns the addresses of all Redis nodes as {@code host:port}, for configuring a client. */
     public List<String> addresses() {
         return nodes.stream().map(ClusterNode::address).toList();
     }
 
-    /** The password that clients need, as the nodes were told it at the start; empty when they need none. */
+    /** Returns the nodes' initial password, or an empty string if there is none. */
     public String password() {
         return launcher.password();
     }
 
-    /**
-     * Whether clients have to come by TLS, as {@link DeploymentBuilder#tls()} wants it. Not in virtual time, where they
-     * speak to the same ports without.
-     */
+    /** Returns true if clients must use TLS (see {@link DeploymentBuilder#tls()}). Always false in virtual time. */
     public boolean usesTls() {
         return launcher.world().followsRealTime()
                 && launcher.members().get(0).firstParameter("port").equals("0");
     }
 
     /**
-     * What clients need to connect by TLS.
+     * Returns the certificates that clients need for TLS.
      *
      * @throws IllegalStateException if the deployment was built with neither {@link DeploymentBuilder#tls()} nor
      *     {@code tls-cert-file}, or runs in virtual time
@@ -238,12 +239,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return found;
     }
 
-    // ---- how it stands
-
     /**
-     * The running node that holds itself for the master of the slot that {@code key} is in, the one with the greatest
-     * epoch when several do; nothing when none does. In a standalone deployment its running master, whatever the key;
-     * where there are sentinels, {@code key} is the name of a master that they watch.
+     * Returns the running master of a key, or empty if there is none. In a cluster, this is the node with the highest
+     * epoch that claims the key's slot. A standalone deployment ignores the key. In a Sentinel deployment, {@code key}
+     * is a master name.
      *
      * @throws ClusterjarException if the deployment has several standalone masters
      */
@@ -254,12 +253,15 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return Optional.ofNullable(found);
     }
 
-    /** Whether nodes run, and all that do say {@code cluster_state:ok} now; {@link Await#clusterOk} waits for it. */
+    /**
+     * Returns true if at least one node is running and all running nodes report {@code cluster_state:ok}.
+     * {@link Await#clusterOk} waits for this condition.
+     */
     public boolean isClusterOk() {
         return query(this::clusterOk);
     }
 
-    /** Whether all is whole now, as {@link Await#converged} says it. */
+    /** Returns true if the condition of {@link Await#converged} holds now. */
     public boolean isConverged() {
         return query(this::converged);
     }
@@ -273,14 +275,14 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * Asks several things of one moment: all nodes stand still until {@code question} returns.
+     * Evaluates a query atomically. All nodes are suspended until it returns.
      *
      * <pre>{@code
      * boolean two = cluster.atOneMoment(() -> a.isMaster() && b.isMaster());
      * }</pre>
      *
-     * @param question asks nodes and deployment by their methods. It must not wait: a client that it asked would never
-     *     get an answer
+     * @param question a query that uses the methods of nodes and the deployment; it must not block or use a client,
+     *     which would never receive a reply
      */
     public <T extends @Nullable Object> T atOneMoment(Supplier<T> question) {
         Objects.requireNonNull(question, "question");
@@ -313,7 +315,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
 
     abstract boolean converged();
 
-    /** Whether every running replica of a running master has all that its master has. */
+    /** Returns true if every running replica of a running master has caught up with it. */
     boolean replicated() {
         for (ClusterNode node : nodes) {
             if (node.isRunning() && node.member().isLoading()) {
@@ -334,26 +336,24 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return true;
     }
 
-    // ---- what tests use
-
-    /** The network. */
+    /** Returns the network, for injecting network faults. */
     public Network network() {
         return network;
     }
 
-    /** The clock. */
+    /** Returns the clock that the nodes share. */
     public ClusterClock clock() {
         return clock;
     }
 
-    /** Waits for what a test needs to be true. */
+    /** Returns an {@link Await} with the default timeout, for waiting until a condition holds. */
     public Await await() {
         return new Await(this, Await.DEFAULT_DEADLINE, false);
     }
 
     /**
-     * Plans what happens when certain requests of clients come: an error, a delay, an end of the connection or of the
-     * node at an exact moment. What is planned is a fault of the network, and healed with it.
+     * Prepares a fault for matching client requests: an error, a delay, a dropped connection or a node crash. It counts
+     * as a network fault and is healed with the network.
      *
      * <pre>{@code
      * cluster.when(command("SET").key("cart:42")).dropConnection(BEFORE_REPLY);
@@ -368,8 +368,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * What clients ask the nodes: from now on until it is closed, or, in a deployment that was started with
-     * {@link DeploymentBuilder#journal}, since the start or the last {@link #reset}.
+     * Returns a journal of client requests. With {@link DeploymentBuilder#journal}, it covers the time since the start
+     * or the last {@link #reset}. Otherwise it records from now until it is closed.
      */
     public Journal journal() {
         checkOpen();
@@ -378,11 +378,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * A place of its own in the network for a client: addresses of its own for every node, so that faults can concern
-     * this client and no other. The same name gives the same view. Views end with the deployment.
+     * Returns a network endpoint with its own address for every node, so that faults can target one client. The same
+     * name returns the same view. Views are closed with the deployment.
      *
-     * @param name letters, digits, {@code -} and {@code _}; not a node's, and neither {@code clients} nor {@code in-jvm},
-     *     by which all go that have no view
+     * @param name letters, digits, {@code -} and {@code _}; node names, {@code clients} and {@code in-jvm} are reserved
      */
     public ClientView clientView(String name) {
         Objects.requireNonNull(name, "name");
@@ -392,12 +391,12 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * Makes everything whole again, at one moment: faults of the network, of disks and of clocks are healed, paused
-     * nodes go on, nodes that are down are started again with what is on their disks, whatever ended them.
-     * {@link #faults} is empty afterwards, unless a node sleeps ({@code DEBUG SLEEP}): it sleeps on. Data and roles stay
-     * as they have become; {@link #reset} gives them back as well.
+     * Heals all network, disk and clock faults at once, resumes paused nodes, and restarts stopped nodes from their
+     * files. Afterwards {@link #faults} is empty, except for nodes in {@code DEBUG SLEEP}. Data and roles do not
+     * change; use {@link #reset} to restore them.
      *
-     * @throws RuntimeException when a node cannot start, as with a damaged file; all else is healed
+     * @throws RuntimeException if a node cannot start, for example because of a corrupt file; all other faults are
+     *     still healed
      */
     public void healAll() {
         checkOpen();
@@ -425,18 +424,18 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         }
     }
 
-    /** What is neither the network's nor a node's: it is made whole while the nodes go on. */
+    /** Heals faults that belong to neither the network nor a node. Called while the nodes run. */
     void healOthers() {}
 
-    /** All begins anew: nothing is left of it. At a safepoint. */
+    /** Discards those faults during a reset. Called at a safepoint. */
     void forgetOthers() {}
 
-    /** What is on its way, for {@link #faults}. At a safepoint. */
+    /** Describes those faults for {@link #faults}. Called at a safepoint. */
     List<String> otherFaults() {
         return List.of();
     }
 
-    /** Heals all but what ended nodes. At a safepoint. */
+    /** Heals all faults except crashes. Called at a safepoint. */
     private void healThings() {
         network.heal();
         nodeFaults.healThings();
@@ -444,8 +443,8 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * What is broken now: faults of the network, then all others, then nodes that do not run though no fault in force
-     * says so.
+     * Returns descriptions of the active faults, network faults first. Nodes that are not running for another reason
+     * are listed as well.
      */
     public List<String> faults() {
         List<String> all = new ArrayList<>();
@@ -469,24 +468,22 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * What happened lately in the nodes: role changes, suspicions, elections, starts and ends; oldest first, a line
-     * each.
+     * Returns recent events, oldest first, one line each: role changes, suspected failures, elections, starts and
+     * stops.
      */
     public List<String> recentEvents() {
         return launcher.recorder().lines();
     }
 
-    /** What happened since the start, or since {@link #reset}: as data, as a page, as text. Also after the end. */
+    /** Returns the timeline of events since the start or the last {@link #reset}. It remains available after close. */
     public Timeline timeline() {
         return timeline;
     }
 
-    /** How everything stands, over several lines: roles, epochs, offsets, faults in force, the last events. */
+    /** Returns a multi-line report of roles, epochs, offsets, active faults and recent events. */
     public String describe() {
         return Description.of(this);
     }
-
-    // ---- life and death of nodes
 
     NodeFaults nodeFaults() {
         return nodeFaults;
@@ -496,26 +493,22 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return lives;
     }
 
-    // ---- back to the beginning
-
     /**
-     * Brings everything back to how it was after the start, in milliseconds: faults are healed, nodes that were paused,
-     * crashed or asleep run, every node has the role and the slots that it was given first, all keys are gone, parameters have
-     * their first values. Clocks run at the speed of real time, unfrozen, and without skew or drift, and all nodes show the
-     * cluster's time again; the time that has passed stays passed. Client views stand alone again. Earlier events are forgotten.
+     * Restores the initial state, typically within milliseconds. All faults are healed and all nodes run with their
+     * initial roles, slots and parameters. All keys and recorded events are deleted. Added nodes are removed, and
+     * removed nodes are restored. Clocks run at normal speed without skew or drift, but time is not set back. Client
+     * views are no longer placed with nodes.
      *
-     * <p>Nodes that were added meanwhile are gone, and those that were removed are back.
+     * <p>Connections to nodes that kept running stay open. Clients of a replica that sentinels had promoted must
+     * reconnect, as after a failover. A subscriber receives {@code sunsubscribe} if its shard channel moves to another
+     * node.
      *
-     * <p>Connections of clients stay as they are where their node has lived through it. Where sentinels had promoted a
-     * replica, its clients have to come again and hear of the first master, as after each fail-over. Proxies stay until
-     * they are closed, and connect to their servers anew: who still waits for a reply from one hears an error. One
-     * that was opened after a fail-over should be closed before: see {@link ProxyNode}. Who is subscribed to a shard
-     * channel that another node serves now hears {@code sunsubscribe}.
+     * <p>Proxies keep running and reconnect to their servers; their pending requests fail. Close a proxy that was
+     * started after a failover first (see {@link ProxyNode}).
      *
-     * <p>Servers that are not the deployment's keep their roles and slots, and what becomes of their keys is said by
-     * {@link ExternalData}.
+     * <p>External servers keep their roles and slots. {@link ExternalData} controls what happens to their keys.
      *
-     * @throws EngineLimitException when they have keys, and nobody has said that tests may remove them
+     * @throws EngineLimitException if external servers contain keys and the policy is {@link ExternalData#REFUSE}
      */
     public void reset() {
         checkOpen();
@@ -528,30 +521,29 @@ public abstract sealed class RedisDeployment implements AutoCloseable
             views.placeAlone();
             launcher.reset();
             lookWhoIsThere();
-            known.forEach(lives::begun); // what ended those who have left is no fault any more
+            known.forEach(lives::begun); // also clears the crash faults of removed nodes
         });
         awaitReady();
-        Behind.run(() -> launcher.forgetEvents("begun anew"));
+        Behind.run(() -> launcher.forgetEvents("reset"));
         if (journal != null) {
             journal.clear();
         }
     }
 
-    /** What clients have sent behind a fault, and may have given up since, is done in the life that ends, not in the next. */
+    /** Delivers requests that a fault has delayed, so that they execute before the reset and not after it. */
     private void letThrough() {
         Behind.atSafepoint(launcher, this::healThings);
         Behind.run(() -> launcher.world().time().settle());
     }
 
-    /** Whether clients find all that was asked for. */
+    /** Returns true if the whole configured topology is available to clients. */
     abstract boolean isReady();
 
-    /** Whether all is as well as it can be where something was missing from the beginning. */
+    /** Returns true if a deployment that started incomplete has stabilised. */
     boolean isSettled() {
         return replicated();
     }
 
-    /** Waits until clients find all that was asked for. */
     void awaitReady() {
         query(() -> {
             LinkAccess.verify(launcher.members());
@@ -565,20 +557,18 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         announce();
     }
 
-    /** Lets all nodes name every replica to clients that is in sync: some packets left before they were. */
+    /** Makes every node list all synchronised replicas. Earlier gossip may predate their synchronisation. */
     void announce() {
         BooleanSupplier listed =
                 () -> nodes.stream().filter(ClusterNode::isRunning).allMatch(node -> node.member()
                         .listsReplicas());
         if (!query(listed::getAsBoolean)) {
             Behind.run(launcher::announce);
-            if (network.faults().isEmpty()) { // who is cut off hears it later
+            if (network.faults().isEmpty()) { // a partitioned node would receive the update later
                 await().standing("every node lists every replica", listed);
             }
         }
     }
-
-    // ---- for the classes beside
 
     void checkOpen() {
         if (launcher.isClosed()) {
@@ -586,7 +576,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         }
     }
 
-    /** What its nodes are made of. */
+    /** Returns the engine that runs the nodes. */
     public NodeEngine engine() {
         return switch (launcher.members().get(0).kind()) {
             case PROCESS -> NodeEngine.PROCESS;
@@ -595,19 +585,19 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         };
     }
 
-    /** Whether its nodes are real servers, whose time is the machine's. */
+    /** Returns true if the nodes are real servers, which use the system clock. */
     boolean isReal() {
         return engine() != NodeEngine.EMBEDDED;
     }
 
-    /** Refuses what only nodes within this JVM can do. */
+    /** Throws unless the nodes are embedded. */
     void requireOurs(String what) {
         if (isReal()) {
             throw EngineLimitException.embeddedOnly(what, engine());
         }
     }
 
-    /** Refuses what can be done only to nodes that the deployment has started. */
+    /** Throws if the nodes are external servers. */
     void requireOwn(String what) {
         if (engine() == NodeEngine.EXTERNAL) {
             throw EngineLimitException.ownOnly(what);
@@ -622,16 +612,16 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * Asks something of living nodes while all nodes stand still.
+     * Runs a query while all nodes are suspended.
      *
-     * @throws IllegalStateException when this is closed
+     * @throws IllegalStateException if the deployment is closed
      */
     <T extends @Nullable Object> T query(Supplier<T> question) {
         checkOpen();
         return Behind.ask(() -> launcher.query(question));
     }
 
-    /** Asks how something stands while all nodes stand still; of a deployment that is closed, how it stood last. */
+    /** Like {@link #query}, but reads the final state if the deployment is closed. */
     <T extends @Nullable Object> T look(Supplier<T> question) {
         return launcher.query(question);
     }
@@ -640,7 +630,7 @@ public abstract sealed class RedisDeployment implements AutoCloseable
         return views;
     }
 
-    /** The journal that it was started with, if it was. */
+    /** Returns the journal enabled on the builder, or null. */
     @Nullable
     Journal standingJournal() {
         return journal;
@@ -655,11 +645,11 @@ public abstract sealed class RedisDeployment implements AutoCloseable
     }
 
     /**
-     * Ends all nodes and frees all ports and threads; files in memory are gone with it. It always comes to its end,
-     * whatever other threads do meanwhile: those who wait for the nodes get an {@link IllegalStateException}. When it
-     * returns, also to those who close at the same time, all is gone. Closing twice is fine.
+     * Stops all nodes, releases their ports and threads, and discards in-memory files. Threads that are waiting for a
+     * node get an {@link IllegalStateException}. This method is idempotent, and concurrent calls all return after the
+     * shutdown is complete.
      *
-     * @throws IllegalStateException from within a condition or callback, for which the nodes stand still
+     * @throws IllegalStateException if called from a condition or callback that runs while the nodes are suspended
      */
     @Override
     public void close() {

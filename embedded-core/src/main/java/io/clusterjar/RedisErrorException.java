@@ -3,7 +3,7 @@ package io.clusterjar;
 import java.util.Objects;
 
 /**
- * A node answered with an error; the message is its text, code first.
+ * Thrown if a node replies with an error. The message is the reply, starting with the error code.
  *
  * @since 0.1.0
  */
@@ -11,16 +11,16 @@ public final class RedisErrorException extends ClusterjarException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * An error as a node answers it.
+     * Creates an exception for an error reply.
      *
-     * @param text its code first, as in {@code WRONGTYPE Operation against a key ...}
+     * @param text the reply, such as {@code WRONGTYPE Operation against a key ...}
      */
     public RedisErrorException(String text) {
         super(text);
         Objects.requireNonNull(text, "text");
     }
 
-    /** The code: the first word of the text, as in {@code WRONGTYPE}. */
+    /** Returns the error code, which is the first word of the reply, such as {@code WRONGTYPE}. */
     public String code() {
         String text = String.valueOf(getMessage());
         int blank = text.indexOf(' ');

@@ -3,32 +3,33 @@ package io.clusterjar;
 import java.util.List;
 
 /**
- * Hears what sentinels tell: as their clients do by {@code PSUBSCRIBE *}, and as their scripts do. Called by the sentinel's
- * own thread; it must not wait, nor ask the deployment anything. What it throws ends the sentinel.
+ * A listener for the events that sentinels publish and the scripts that they call. Methods run on the sentinel's thread
+ * and must not block or call the deployment. An exception crashes the sentinel.
  *
  * @since 0.1.0
  */
 @FunctionalInterface
 public interface SentinelListener {
     /**
-     * Something happened.
+     * Receives a published event.
      *
-     * @param sentinel the name of who tells it, such as {@code sentinel-1}
-     * @param event as Redis calls it: {@code +sdown}, {@code +switch-master}, ...
-     * @param message what subscribers of that channel get
+     * @param sentinel the name of the sentinel, such as {@code sentinel-1}
+     * @param event the channel, such as {@code +sdown} or {@code +switch-master}
+     * @param message the payload that subscribers receive
      */
     void onEvent(String sentinel, String event, String message);
 
     /**
-     * A {@code notification-script} or {@code client-reconfig-script} is run, or would be.
+     * Receives a call of {@code notification-script} or {@code client-reconfig-script}, even if scripts are not run.
      *
-     * @param words its path and its arguments
+     * @param sentinel the name of the sentinel
+     * @param words the script's path and arguments
      */
     default void onScript(String sentinel, List<String> words) {}
 
-    /** That somebody listens, as {@link EmbeddedSentinel#listen} returns it. */
+    /** A listener's registration, returned by {@link EmbeddedSentinel#listen}. */
     interface Registration extends AutoCloseable {
-        /** Tells him nothing more. Closing twice is fine. */
+        /** Unregisters the listener. This method is idempotent. */
         @Override
         void close();
     }

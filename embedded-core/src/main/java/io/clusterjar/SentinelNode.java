@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sentinel of a deployment: what it believes, and commands for it. What a test does to it is the same for all servers
- * and stands in {@link ServerNode}.
+ * A sentinel in a deployment. It exposes the sentinel's view of the masters and supports the faults of
+ * {@link ServerNode}.
  *
  * @since 0.1.0
  */
@@ -23,7 +23,7 @@ public final class SentinelNode extends ServerNode {
         super(deployment, member);
     }
 
-    /** What its brain says; of a sentinel that is down, {@code otherwise}. */
+    /** Queries the sentinel's state machine, or returns {@code otherwise} if the sentinel is down. */
     private <T extends @Nullable Object> T ask(Function<SentinelBrain, T> question, T otherwise) {
         return deployment()
                 .look(() -> member().state() == Member.State.DOWN
@@ -31,25 +31,29 @@ public final class SentinelNode extends ServerNode {
                         : question.apply(member().sentinel().brain()));
     }
 
-    /** Its id, 40 hexadecimal digits that stay as long as its file; empty when it is down. */
+    /**
+     * Returns the sentinel's ID of 40 hexadecimal digits, or an empty string if it is down. The ID is stored in its
+     * configuration file.
+     */
     public String id() {
         return ask(SentinelBrain::id, "");
     }
 
-    /** The greatest epoch that it knows; 0 when it is down. */
+    /** Returns the current epoch, or 0 if the sentinel is down. */
     public long currentEpoch() {
         return ask(SentinelBrain::currentEpoch, 0L);
     }
 
-    /** Whether it only looks on, for its clock has jumped or it stood still: TILT. */
+    /** Returns true in TILT mode. After a clock jump or a pause, a sentinel temporarily monitors without acting. */
     public boolean isTilted() {
         return ask(SentinelBrain::isTilted, false);
     }
 
     /**
-     * Whom it tells clients that ask for a master; nothing when it is down, or that is no node of this deployment.
+     * Returns the master that this sentinel reports to clients. The result is empty if the sentinel is down, does not
+     * monitor that name, or reports a node outside this deployment.
      *
-     * @param master its name
+     * @param master the master name
      */
     public Optional<ClusterNode> masterOf(String master) {
         Objects.requireNonNull(master, "master");
@@ -67,19 +71,19 @@ public final class SentinelNode extends ServerNode {
         return deployment().nodeAt(new Address(address.ip(), address.port())).orElse(null);
     }
 
-    /** The epoch of the configuration by which it knows a master; 0 when it is down or does not watch it. */
+    /** Returns the configuration epoch of a master, or 0 if the sentinel is down or does not monitor it. */
     public long configEpochOf(String master) {
         Objects.requireNonNull(master, "master");
         return of(master, MonitoredMaster::configEpoch, 0L);
     }
 
-    /** Whether it holds a master for down, and enough others agree. */
+    /** Returns true if this sentinel marks the master as objectively down (ODOWN). */
     public boolean seesDown(String master) {
         Objects.requireNonNull(master, "master");
         return of(master, MonitoredMaster::isObjectivelyDown, false);
     }
 
-    /** Whether it takes part in a fail-over of a master, or leads one. */
+    /** Returns true if this sentinel has a failover of the master in progress. */
     public boolean isFailingOver(String master) {
         Objects.requireNonNull(master, "master");
         return of(master, MonitoredMaster::isFailingOver, false);
@@ -94,7 +98,7 @@ public final class SentinelNode extends ServerNode {
                 otherwise);
     }
 
-    /** Whether it holds a node for down, whatever others say. */
+    /** Returns true if this sentinel marks the node as subjectively down (SDOWN). */
     public boolean suspects(ClusterNode node) {
         requireIn(deployment(), "node", node);
         return ask(
@@ -109,8 +113,8 @@ public final class SentinelNode extends ServerNode {
     }
 
     /**
-     * Whether it is in touch with these masters and all that belong to them, has heard of them all, and holds none for
-     * down.
+     * Returns true if these masters, their replicas and their sentinels are connected and up, and all nodes have
+     * replied to INFO.
      */
     boolean isSettled(List<String> names) {
         return ask(
@@ -130,19 +134,19 @@ public final class SentinelNode extends ServerNode {
     }
 
     /**
-     * Runs a command on this sentinel, from inside: no socket, and no fault of the network in between.
+     * Executes a command on this sentinel in-process. Network faults do not affect it.
      *
-     * @param words the command and its arguments, at least one
+     * @param words the command and its arguments
      * @return a {@code String}, {@code Long}, {@code Double}, {@code Boolean}, {@code List}, {@code Map}, {@code Set}
      *     or null
-     * @throws RedisErrorException when the sentinel answers with an error
-     * @throws IllegalStateException when it does not run
+     * @throws RedisErrorException if the sentinel replies with an error
+     * @throws IllegalStateException if the sentinel is not running
      */
     public @Nullable Object execute(String... words) {
         return deployment().execute(this, words);
     }
 
-    /** A client of this sentinel inside the JVM. The caller closes it. */
+    /** Returns a new in-process client of this sentinel. The caller must close it. */
     public LocalClient client() {
         deployment().checkOpen();
         return new LocalClient(deployment(), this);

@@ -11,18 +11,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sentinels of a deployment that is to be started.
+ * The specification of a deployment's sentinels.
  *
- * @param shape whom they watch
- * @param config parameters of each
- * @param ports of each; 0 where one is to be chosen
- * @param runsScripts whether scripts are run as processes
+ * @param shape the monitored masters
+ * @param config the parameters of every sentinel
+ * @param ports the port of each sentinel, or 0 for a free port
+ * @param runsScripts whether scripts run as processes
  */
 record SentinelPlan(SentinelShape shape, ServerConfig config, List<Integer> ports, boolean runsScripts) {
     private static final String DOWN_AFTER = "down-after-milliseconds";
     private static final String FAILOVER_TIMEOUT = "failover-timeout";
 
-    /** Their places. In virtual time there is no machine around them. */
+    /** Returns the server definitions. In virtual time, sentinels have no access to the host. */
     List<Place> places(boolean live) {
         Surroundings surroundings = live ? new RealSurroundings(runsScripts) : Surroundings.NONE;
         List<Place> places = new ArrayList<>();
@@ -32,7 +32,6 @@ record SentinelPlan(SentinelShape shape, ServerConfig config, List<Integer> port
         return places;
     }
 
-    /** After how long without an answer a server counts as down. */
     Duration downAfter() {
         return option(DOWN_AFTER, Duration.ofSeconds(30));
     }
@@ -50,11 +49,11 @@ record SentinelPlan(SentinelShape shape, ServerConfig config, List<Integer> port
                 .orElse(byDefault);
     }
 
-    /** The same for the first masters, with other numbers of replicas, on ports that are free. */
+    /** Returns a copy for the first {@code masters} names, with the given number of replicas, on free ports. */
     SentinelPlan resized(int masters, int replicas) {
         List<String> names = shape.names();
         if (masters > names.size()) {
-            throw new IllegalArgumentException("masters=" + masters + " is more than the names " + names);
+            throw new IllegalArgumentException("masters=" + masters + " exceeds the number of master names " + names);
         }
         SentinelShape other = new SentinelShape(names.subList(0, masters), replicas, shape.quorum(), shape.options());
         return new SentinelPlan(other, config, ports.stream().map(port -> 0).toList(), runsScripts);

@@ -6,11 +6,14 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What is told to a whole run: by a system property, or by an environment variable, which every build tool hands on. */
+/** Reads a setting from a system property, or else from an environment variable, which all build tools forward. */
 final class Setting {
     private Setting() {}
 
-    /** Its value, or null; a blank one says nothing: so builds hand on what they were not told themselves. */
+    /**
+     * Returns the value, or null. A blank value counts as unset, because build tools forward undefined properties as
+     * blank.
+     */
     static @Nullable String find(String property) {
         String value = said(System.getProperty(property));
         return value != null ? value : find(property, System.getenv());
@@ -20,12 +23,12 @@ final class Setting {
         return value == null || value.isBlank() ? null : value;
     }
 
-    /** {@code clusterjar.redis-server} is {@code CLUSTERJAR_REDIS_SERVER} there. */
+    /** Looks up the variable for a property: {@code CLUSTERJAR_REDIS_SERVER} for {@code clusterjar.redis-server}. */
     static @Nullable String find(String property, Map<String, String> environment) {
         return said(environment.get(property.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_")));
     }
 
-    /** Its value as one of the words of an enumeration, in any letters. */
+    /** Parses the value as an enum constant, ignoring case. */
     static <E extends Enum<E>> E word(String property, E byDefault) {
         String value = find(property);
         if (value == null) {
@@ -35,7 +38,7 @@ final class Setting {
         return words.stream()
                 .filter(word -> word.name().equalsIgnoreCase(value))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(property + "=" + value + " is none of "
+                .orElseThrow(() -> new IllegalArgumentException(property + "=" + value + " is not one of "
                         + words.stream()
                                 .map(word -> word.name().toLowerCase(Locale.ROOT))
                                 .toList()));

@@ -3,8 +3,8 @@ package io.clusterjar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deployment or a node could not start: a port is taken, a file is damaged or locked, or the nodes did not find each
- * other in time. The message says which; the cause is what was found. Of a deployment nothing is left running.
+ * Thrown if a deployment or node cannot start, for example because a port is in use, a file is corrupt or locked, or
+ * the nodes did not connect in time. A deployment that fails to start leaves nothing running.
  *
  * @since 0.1.0
  */

@@ -6,43 +6,39 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the nodes of a deployment keep their files: what was saved of their data, and in a cluster their
- * {@code nodes.conf}. Told to a builder by {@link DeploymentBuilder#storage}.
+ * The location of the nodes' RDB, AOF and {@code nodes.conf} files, for {@link DeploymentBuilder#storage}.
  *
- * <p>Immutable; any thread may use it, and so may any number of deployments, one after the other where it is a
- * directory. Two are equal when they are the same place.
+ * <p>Instances are immutable, thread-safe and reusable. Only one deployment at a time can use a directory. Two
+ * instances are equal if they denote the same location.
  *
  * @since 0.1.0
  */
 public class Storage {
     private final Disks disks;
 
-    /** For kinds of storage that are made in this package. */
     Storage(Disks disks) {
         this.disks = disks;
     }
 
     /**
-     * The memory of this JVM, which is the default: nothing is left behind. Files outlive a node that is killed, and
-     * what it had not synced is lost with its power ({@link CrashMode#POWER_LOSS}).
+     * Returns in-memory storage, the default. Files survive a node crash but not the deployment.
+     * {@link CrashMode#POWER_LOSS} discards data that was not synced.
      */
     public static Storage memory() {
         return new Storage(Disks.memory());
     }
 
     /**
-     * A directory of this machine, which is created when missing: each node has a sub-directory. A deployment that finds
-     * there what an earlier one has left comes back as that was, as {@link DeploymentBuilder#storage} says.
+     * Returns storage in the given directory, which is created if missing. Each node uses a subdirectory.
+     * {@link DeploymentBuilder#storage} describes how existing files are reopened.
      *
-     * <p>No two deployments can use it at the same time, be they of one JVM or of several: the second is refused with a
-     * {@link StartFailedException} that names the directory.
+     * <p>If a deployment in any JVM is using the directory, a second one throws {@link StartFailedException}.
      */
     public static Storage directory(Path directory) {
         Objects.requireNonNull(directory, "directory");
         return new Storage(Disks.directory(directory));
     }
 
-    /** What makes the nodes' disks. */
     Disks disks() {
         return disks;
     }
@@ -57,7 +53,7 @@ public class Storage {
         return disks.hashCode();
     }
 
-    /** {@code memory}, or the directory's path. */
+    /** Returns {@code memory} or the path of the directory. */
     @Override
     public String toString() {
         return disks.directory().map(Path::toString).orElse("memory");

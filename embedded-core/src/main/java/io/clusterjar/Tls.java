@@ -12,8 +12,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients need to connect to a deployment that was built with {@link DeploymentBuilder#tls()}: a ready context for
- * those in this JVM, and files for all others.
+ * The client certificates of a deployment built with {@link DeploymentBuilder#tls()}, as an {@link SSLContext}, PEM
+ * files and key stores.
  *
  * <pre>{@code
  * DefaultJedisClientConfig.builder().ssl(true).sslSocketFactory(cluster.tls().sslContext().getSocketFactory())
@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>By default the certificates are generated for this deployment, and their files are deleted when it is closed. With
  * {@code tls-cert-file}, the methods return the user's own: the CA of {@code tls-ca-cert-file}, and the certificate of
- * {@code tls-client-cert-file} or else {@code tls-cert-file}. These files are read at the first call. Thread-safe.
+ * {@code tls-client-cert-file} or else {@code tls-cert-file}. These files are read at the first call. This class is
+ * thread-safe.
  *
  * @since 0.1.0
  */
@@ -95,7 +96,10 @@ public final class Tls {
         return ring.get().hasClient();
     }
 
-    /** Trusts the nodes, and shows them a certificate that they trust. The same one each time, so sessions go on. */
+    /**
+     * Returns a context that trusts the nodes and presents the client certificate. The context is cached, so TLS
+     * sessions can be resumed.
+     */
     public SSLContext sslContext() {
         SSLContext made = context;
         if (made == null) {
@@ -105,32 +109,34 @@ public final class Tls {
         return made;
     }
 
-    /** The certificate that vouches for all others, as PEM: {@code --cacert} of {@code redis-cli}. */
+    /** Returns the PEM file of the CA certificate, for {@code redis-cli --cacert}. */
     public Path caCertificate() {
         return ring.get().authorityFile();
     }
 
-    /** A certificate for clients, as PEM: {@code --cert} of {@code redis-cli}. */
+    /** Returns the PEM file of the client certificate, for {@code redis-cli --cert}. */
     public Path clientCertificate() {
         return clientRing().clientFile();
     }
 
-    /** Its private key as unencrypted PEM (PKCS #8, if generated): {@code --key} of {@code redis-cli}. */
+    /**
+     * Returns the client's private key as an unencrypted PEM file (PKCS #8, if generated), for {@code redis-cli --key}.
+     */
     public Path clientKey() {
         return clientRing().clientKeyFile();
     }
 
-    /** {@link #caCertificate()} in a key store of the type PKCS12. */
+    /** Returns a PKCS12 trust store that contains {@link #caCertificate()}. */
     public Path trustStore() {
         return ring.get().trustStore();
     }
 
-    /** {@link #clientCertificate()} and its key in a key store of the type PKCS12. */
+    /** Returns a PKCS12 key store that contains {@link #clientCertificate()} and its key. */
     public Path keyStore() {
         return ring.get().keyStore();
     }
 
-    /** The password of both stores. */
+    /** Returns the password of the trust store and the key store. */
     public String storePassword() {
         return KeyRing.STORE_PASSWORD;
     }
@@ -142,7 +148,7 @@ public final class Tls {
     @Override
     public String toString() {
         return userCertificates == null
-                ? "certificates beside " + caCertificate()
+                ? "generated certificates, CA file " + caCertificate()
                 : userCertificates.server().toString();
     }
 }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A twemproxy (nutcracker 0.5.0): shares out keys among masters that know nothing of each other.
+ * The configuration of an emulated twemproxy (nutcracker 0.5.0), which shards keys over independent masters.
  *
  * <pre>{@code
  * try (var redis = EmbeddedRedis.builder().masters(3).start()) {
@@ -23,16 +23,18 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>The masters of the deployment stand for the servers of each pool, in their order; where a key is kept depends on
- * what the file calls the servers, so it is the same as with these. Where there are sentinels, the masters are whom
- * these name when the proxy is opened; the first ones when none of them runs.
+ * <p>The deployment's masters replace the servers of each pool, in order. Keys are distributed by the server names in
+ * the file, so they map to the same shards as in production. With Sentinel, the proxy uses the masters that the
+ * sentinels report when it starts, or the initial masters if no sentinel is running.
+ *
+ * <p>Instances are immutable and thread-safe.
  *
  * @since 0.1.0
  */
 public final class Twemproxy extends ProxySpec {
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** What the file says; empty for one pool of all masters. */
+    /** The configured pools, or empty for one pool of all masters. */
     private final List<PoolConfig> pools;
 
     private final Map<String, String> changes;
@@ -53,40 +55,40 @@ public final class Twemproxy extends ProxySpec {
         this.asWritten = asWritten;
     }
 
-    /** One pool named {@code redis} of all masters, with nutcracker's defaults, on a port that is free. */
+    /** Returns nutcracker's defaults on a free port, with one pool named {@code redis} that contains all masters. */
     public static Twemproxy defaults() {
         return new Twemproxy(List.of(), Map.of(), 0, 0, false);
     }
 
     /**
-     * What a {@code nutcracker.yml} says. That takes {@code org.snakeyaml:snakeyaml-engine} on the class path.
+     * Reads a {@code nutcracker.yml}. This requires {@code org.snakeyaml:snakeyaml-engine} on the class path.
      *
-     * @throws IllegalArgumentException when nutcracker would not start with it, or it asks for what cannot be had here:
-     *     Unix sockets, or a pool of memcached
-     * @throws java.io.UncheckedIOException when it cannot be read
+     * @throws IllegalArgumentException if the configuration is invalid, or uses Unix sockets or a memcached pool
+     * @throws java.io.UncheckedIOException if the file cannot be read
      */
     public static Twemproxy config(Path nutcrackerYml) {
         Objects.requireNonNull(nutcrackerYml, "nutcrackerYml");
         return new Twemproxy(NutcrackerFile.read(ConfigFiles.read(nutcrackerYml).source()), Map.of(), null, 0, false);
     }
 
-    /** As {@link #config(Path)}, of its text. */
+    /** Parses the text of a {@code nutcracker.yml}, like {@link #config(Path)}. */
     public static Twemproxy config(String yaml) {
         Objects.requireNonNull(yaml, "yaml");
         return new Twemproxy(NutcrackerFile.read(yaml), Map.of(), null, 0, false);
     }
 
     /**
-     * The same with a directive of every pool said otherwise, as in {@code with("distribution", "modula")}.
+     * Returns a copy with a directive changed in every pool, as in {@code with("distribution", "modula")}.
      *
-     * @throws IllegalArgumentException when there is none, or it does not take the value
+     * @throws IllegalArgumentException if the directive is unknown, {@code listen} or {@code servers}, or if the value
+     *     is invalid
      */
     public Twemproxy with(String directive, String value) {
         Objects.requireNonNull(directive, "directive");
         Objects.requireNonNull(value, "value");
         if (directive.equals("listen") || directive.equals("servers")) {
             throw new IllegalArgumentException(
-                    directive + "=" + value + ": use port(..), and the nodes of a deployment");
+                    directive + "=" + value + " cannot be overridden: use port(..) for listen; the servers are the deployment's masters");
         }
         Map<String, String> more = new HashMap<>(changes);
         more.put(directive, value);
@@ -95,29 +97,32 @@ public final class Twemproxy extends ProxySpec {
     }
 
     /**
-     * The same with its first pool on another port of the loopback, and further pools on the ports that follow.
+     * Returns a copy whose pools listen on consecutive loopback ports.
      *
-     * @param port 0 for ports that are free
+     * @param port the port of the first pool, or 0 for free ports
      */
     public Twemproxy port(int port) {
         return new Twemproxy(pools, changes, checkedPort(port), statsPort, asWritten);
     }
 
     /**
-     * The same with its statistics on that port of the loopback. Without this they are on one that is free.
+     * Returns a copy that serves statistics on the given loopback port.
      *
-     * @param port 0 for one that is free
+     * @param port 1 to 65535, or 0 for a free port (the default)
      */
     public Twemproxy statsPort(int port) {
         return new Twemproxy(pools, changes, this.port, checkedPort(port), asWritten);
     }
 
-    /** The same before the servers that the file names, where it names them, be they nodes or anything else. */
+    /** Returns a copy that connects to the server addresses in the file instead of the deployment's masters. */
     public Twemproxy asWritten() {
         return new Twemproxy(pools, changes, port, statsPort, true);
     }
 
-    /** How many servers its largest pool has: as many masters as a deployment needs; 0 when all are to be used. */
+    /**
+     * Returns the number of servers in the largest pool, which is the number of masters required. Returns 0 for
+     * {@link #defaults()}.
+     */
     public int servers() {
         return pools.stream().mapToInt(pool -> pool.servers().size()).max().orElse(0);
     }
@@ -150,7 +155,9 @@ public final class Twemproxy extends ProxySpec {
         return Place.ofProxy(name, all.get(0).listen(), new TwemproxyLives(name, all, stats));
     }
 
-    /** Keys depend on the names of servers: where there are sentinels, these are the same whoever is master. */
+    /**
+     * Uses the Sentinel master names as server names, so that key distribution does not depend on which node is master.
+     */
     private static List<String> servers(RedisDeployment deployment, List<ClusterNode> masters) {
         List<String> names = deployment instanceof EmbeddedSentinel watched
                 ? watched.masterNames()
@@ -165,8 +172,8 @@ public final class Twemproxy extends ProxySpec {
     private static PoolConfig before(List<ClusterNode> masters, PoolConfig pool) {
         int servers = pool.servers().size();
         if (servers > masters.size()) {
-            throw new IllegalArgumentException("pool " + pool.name() + " has " + servers + " servers, but there are "
-                    + masters.size() + " masters to stand for them");
+            throw new IllegalArgumentException("pool " + pool.name() + " has " + servers + " servers, but the deployment has only "
+                    + masters.size() + " masters");
         }
         return pool.moved(
                 masters.stream().map(master -> master.member().address()).toList());

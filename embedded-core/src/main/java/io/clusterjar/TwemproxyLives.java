@@ -12,7 +12,7 @@ import io.clusterjar.proxy.twemproxy.PoolConfig;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The lives of a twemproxy: each has the ports that were chosen for the first. At safepoints. */
+/** Creates each incarnation of a twemproxy on the ports chosen for the first. Called at safepoints. */
 final class TwemproxyLives implements Place.Maker {
     private final String name;
     private List<PoolConfig> pools;

@@ -1,5 +1,5 @@
 /**
- * A Redis Cluster in this JVM, on a network, a clock and a fate that a test owns.
+ * An embedded Redis cluster, Sentinel deployment or standalone server, with fault injection and a controllable clock.
  *
  * <pre>{@code
  * try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
@@ -15,25 +15,24 @@
  * }
  * }</pre>
  *
- * <p>Where to go on:
+ * <p>The main types are:
  *
  * <ul>
- *   <li>{@link io.clusterjar.EmbeddedCluster} and {@link io.clusterjar.EmbeddedRedis}, and their builders, start nodes;
- *   <li>{@link io.clusterjar.ClusterNode} is a node: how it stands, its life and death, its disk and clock;
- *   <li>{@link io.clusterjar.Network} cuts links and makes them bad, {@link io.clusterjar.ClusterClock} lets time pass;
- *       whatever is broken is a {@link io.clusterjar.Fault}, which heals when it is closed;
- *   <li>{@link io.clusterjar.When} plans what becomes of single requests, and a {@link io.clusterjar.Journal} has all that
- *       clients asked;
- *   <li>{@link io.clusterjar.Await} waits for what has to become true;
- *   <li>{@link io.clusterjar.Timeline} tells what happened.
+ *   <li>{@link io.clusterjar.EmbeddedCluster}, {@link io.clusterjar.EmbeddedRedis} and
+ *       {@link io.clusterjar.EmbeddedSentinel} start deployments.
+ *   <li>{@link io.clusterjar.ClusterNode} inspects, crashes, pauses and restarts a node.
+ *   <li>{@link io.clusterjar.Network} partitions and degrades links. Closing a {@link io.clusterjar.Fault} heals it.
+ *   <li>{@link io.clusterjar.ClusterClock} advances time, and {@link io.clusterjar.Await} waits for conditions.
+ *   <li>{@link io.clusterjar.When} injects faults into requests, and {@link io.clusterjar.Journal} records requests.
+ *   <li>{@link io.clusterjar.Timeline} records events.
  * </ul>
  *
- * <p>What is said wrongly is refused by an {@link java.lang.IllegalArgumentException} that names the value; what cannot
- * be done as things stand is a {@link io.clusterjar.ClusterjarException}. Nothing may be null, given or returned, where
- * nothing says so.
+ * <p>An invalid argument throws {@link java.lang.IllegalArgumentException}. An operation that is impossible in the
+ * current state throws {@link io.clusterjar.ClusterjarException}. Arguments and results are non-null unless annotated
+ * otherwise.
  *
- * <p>The same nodes live in virtual time, from a seed: {@link io.clusterjar.simulation}. Whether what clients saw could
- * be is told by {@link io.clusterjar.check}.
+ * <p>{@link io.clusterjar.simulation} runs the same nodes in a deterministic simulation. {@link io.clusterjar.check}
+ * checks the results that clients observed.
  */
 @NullMarked
 package io.clusterjar;
