@@ -1,0 +1,62 @@
+package io.clusterjar.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.LocalClient;
+import io.clusterjar.RedisErrorException;
+import io.clusterjar.Tls;
+import io.lettuce.core.SslOptions;
+import io.lettuce.core.cluster.ClusterClientOptions;
+import io.lettuce.core.cluster.RedisClusterClient;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.JedisCluster;
+
+/** Runs the snippets of guides/tls-and-acl.md. */
+class TlsGuideTest {
+    @Test
+    void shouldConnectWithJedis() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().tls().start()) {
+            JedisClientConfig config = DefaultJedisClientConfig.builder()
+                    .ssl(true)
+                    .sslSocketFactory(cluster.tls().sslContext().getSocketFactory())
+                    .build();
+            HostAndPort seed = HostAndPort.from(cluster.addresses().get(0));
+            try (JedisCluster jedis = new JedisCluster(Set.of(seed), config)) {
+                assertEquals("OK", jedis.set("cart:42", "book"));
+            }
+        }
+    }
+
+    @Test
+    void shouldConnectWithLettuce() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().tls().start();
+                RedisClusterClient client = RedisClusterClient.create("rediss://" + cluster.addresses().get(0))) {
+            Tls tls = cluster.tls();
+            SslOptions ssl = SslOptions.builder()
+                    .truststore(tls.trustStore().toFile(), tls.storePassword())
+                    .keystore(tls.keyStore().toFile(), tls.storePassword().toCharArray())
+                    .build();
+            client.setOptions(ClusterClientOptions.builder().sslOptions(ssl).build());
+            assertEquals("OK", client.connect().sync().set("cart:42", "book"));
+        }
+    }
+
+    @Test
+    void shouldRejectWritesOfReadOnlyUser() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder()
+                        .config("user", "alice on >secret ~cart:* +@read")
+                        .start();
+                LocalClient alice = cluster.client("alice", "secret")) {
+            assertNull(alice.get("cart:42"));
+            RedisErrorException error = assertThrows(RedisErrorException.class, () -> alice.set("cart:42", "book"));
+            assertEquals("NOPERM", error.code());
+        }
+    }
+}

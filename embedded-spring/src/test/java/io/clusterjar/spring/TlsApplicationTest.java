@@ -1,0 +1,19 @@
+package io.clusterjar.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** Runs the Spring Boot snippet of guides/tls-and-acl.md. */
+@SpringBootTest
+@EmbeddedRedisCluster(tls = true)
+class TlsApplicationTest {
+    @Test
+    void shouldConnectOverTls(@Autowired StringRedisTemplate redis) {
+        redis.opsForValue().set("cart:42", "book");
+        assertEquals("book", redis.opsForValue().get("cart:42"));
+    }
+}
