@@ -83,7 +83,7 @@ class FaultFamilyTest {
 
     private void assertWhole() {
         assertThat(cluster.faults()).isEmpty();
-        assertThat(cluster.describe()).contains("faults in force: none");
+        assertThat(cluster.describe()).contains("active faults: none");
         assertThat(cluster.nodes()).allMatch(ClusterNode::isRunning);
         assertThat(cluster.node(0).clock().skew()).isZero();
         assertThat(cluster.node(0).clock().drift()).isEqualTo(1);
@@ -99,7 +99,7 @@ class FaultFamilyTest {
         assertThat(fault.isActive()).isTrue();
         assertThat(fault.description()).contains(deed.description());
         assertThat(cluster.faults()).containsExactly(fault.description());
-        assertThat(cluster.describe()).contains("faults in force:\n  " + fault.description());
+        assertThat(cluster.describe()).contains("active faults:\n  " + fault.description());
 
         fault.close();
         fault.close();

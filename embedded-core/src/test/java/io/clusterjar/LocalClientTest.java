@@ -192,8 +192,8 @@ class LocalClientTest {
                 LocalClient one = cluster.masterOf("a").client()) {
             assertThatThrownBy(() -> many.execute("MULTI"))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("words[0]=MULTI is about one connection, and this client has one to each node;"
-                            + " masterOf(key).client() has just one");
+                    .hasMessage("words[0]=MULTI needs a single connection, but a cluster client has one per node;"
+                            + " use masterOf(key).client()");
 
             assertThat(one.execute("WATCH", "a")).isEqualTo("OK");
             assertThat(one.execute("MULTI")).isEqualTo("OK");
@@ -220,7 +220,7 @@ class LocalClientTest {
 
             assertThatThrownBy(() -> many.execute(line.split(" ")))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("masterOf(key).client() has just one");
+                    .hasMessageContaining("use masterOf(key).client()");
             assertThat(one.execute(line.split(" "))).isIn(0L, List.of(0L, 0L), List.of(1L, 0L));
         }
     }
@@ -356,7 +356,7 @@ class LocalClientTest {
             for (String[] talk : new String[][] {{"subscribe", "news"}, {"MONITOR"}, {"CLIENT", "REPLY", "OFF"}}) {
                 assertThatThrownBy(() -> client.execute(talk))
                         .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("one reply for each request");
+                        .hasMessageContaining("does not support commands that stream messages");
             }
             client.execute("HELLO", "3");
             client.execute("CLIENT", "TRACKING", "ON");

@@ -429,7 +429,7 @@ class ProxiesTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> redis.proxy(Twemproxy.config(FILE)))
-                    .withMessage("pool alpha has 3 servers, but there are 1 masters to stand for them");
+                    .withMessage("pool alpha has 3 servers, but the deployment has only 1 masters");
             String two = "StandaloneServerPool {\nHash crc16\nDistribution modula\n"
                     + "Group a {\n+ 10.0.0.1:6379\n}\nGroup b {\n+ 10.0.0.2:6379\n}\n}\n";
             assertThatIllegalArgumentException()

@@ -39,7 +39,7 @@ class ResetTest {
                     .allSatisfy(node -> assertThat(node.keyCount()).isZero());
             assertThat(cluster.faults()).isEmpty();
             assertThat(cluster.recentEvents())
-                    .anyMatch(line -> line.contains("begun anew"))
+                    .anyMatch(line -> line.contains("reset"))
                     .noneMatch(line -> line.contains("crashed"));
             assertThat(second.execute("CONFIG", "GET", "maxmemory-samples").toString())
                     .contains("5")

@@ -26,18 +26,18 @@ class StartAndCloseTest {
                 bad("masters=0 is not within 1 to 1000", builder -> builder.masters(0)),
                 bad("masters=-1 is not within 1 to 1000", builder -> builder.masters(-1)),
                 bad("masters=1001 is not within 1 to 1000", builder -> builder.masters(1001)),
-                bad("replicasPerMaster=-1 is not within 0 to 1000", builder -> builder.replicas(-1)),
+                bad("replicas=-1 is not within 0 to 1000", builder -> builder.replicas(-1)),
                 bad(
                         "makes 1200 nodes; at most 1000",
                         builder -> builder.masters(400).replicas(2).start()),
-                bad("minReplicasToWrite=-1 is not 0 or more", builder -> builder.minReplicasToWrite(-1)),
-                bad("nodeTimeout=PT0S is not 1 ms or more", builder -> builder.nodeTimeout(Duration.ZERO)),
+                bad("minReplicasToWrite=-1 must be 0 or more", builder -> builder.minReplicasToWrite(-1)),
+                bad("nodeTimeout=0s must be at least 1ms", builder -> builder.nodeTimeout(Duration.ZERO)),
                 bad("port=0 is not within 1 to 65535", builder -> builder.port(0)),
                 bad("port=70000 is not within 1 to 65535", builder -> builder.port(70_000)),
-                bad("names a port twice", builder -> builder.ports(7000, 7001, 7000)),
-                bad("names 2 ports for 3 nodes", builder -> builder.ports(7000, 7001)
+                bad("contains a duplicate port", builder -> builder.ports(7000, 7001, 7000)),
+                bad("has 2 ports for 3 nodes", builder -> builder.ports(7000, 7001)
                         .start()),
-                bad("leaves no room for 3 nodes", builder -> builder.port(65_534)
+                bad("is too high for 3 nodes", builder -> builder.port(65_534)
                         .start()),
                 bad("eventLoops=0 is not within 1 to 64", builder -> builder.eventLoops(0)),
                 bad("appendonly", builder -> builder.config("apendonly", "yes")),
@@ -46,8 +46,8 @@ class StartAndCloseTest {
                 bad("use EmbeddedCluster", builder -> builder.config("Cluster-Enabled", "no")),
                 bad("use password(..)", builder -> builder.config("requirepass", "x")
                         .start()),
-                bad("port=60000 leaves no room", builder -> builder.port(60000).start()),
-                bad("cluster-port=17000 is one port for 3 nodes", builder -> builder.config("cluster-port", "17000")
+                bad("port=60000 is too high", builder -> builder.port(60000).start()),
+                bad("cluster-port=17000 cannot be shared by 3 nodes", builder -> builder.config("cluster-port", "17000")
                         .start()),
                 bad("cluster-node-timeout", builder -> builder.config("cluster-node-timeuot", "100")),
                 bad("maxmemory", builder -> builder.config("maxmemory", "plenty")),
@@ -235,7 +235,7 @@ class StartAndCloseTest {
         assertThat(master.keyCount()).isEqualTo(1);
         assertThat(master.replicationOffset()).isGreaterThanOrEqualTo(offset);
         assertThat(cluster.describe())
-                .startsWith("closed; how it stood last:\nnodes:\n")
+                .startsWith("closed; final state:\nnodes:\n")
                 .contains("keys 1")
                 .contains("crashed");
         assertThat(cluster.timeline().ascii(120)).contains("crashed");

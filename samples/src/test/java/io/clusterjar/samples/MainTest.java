@@ -30,7 +30,7 @@ class MainTest {
             serve --port abc                | --port=abc is not a whole number
             serve --port 0                  | --port=0 is not 1 or more
             serve --port 70000              | port=70000 is not within 1 to 65535
-            serve --port 55531              | port=55536 leaves no room for the port of the cluster bus
+            serve --port 55531              | port=55536 is too high: the cluster bus port
             serve --standalone --port 65536 | port=65536 is not within 1 to 65535
             serve --masters 0               | --masters=0 is not 1 or more
             serve --masters 1001            | masters=1001 is not within 1 to 1000

@@ -302,8 +302,8 @@ class ChronicleStorageTest {
         ChronicleStorage storage = ChronicleStorage.at(directory);
         assertThatThrownBy(() -> storage.expecting(0, 1)).hasMessageStartingWith("entries=0 is not within 1 to ");
         assertThatThrownBy(() -> storage.expecting(1, 0)).hasMessageStartingWith("averageBytes=0 is not within 1 to ");
-        assertThatThrownBy(() -> storage.onHeap(1)).hasMessage("bytes=1 is not 1048576 or more");
-        assertThatThrownBy(() -> storage.checkpointEvery(1)).hasMessage("logBytes=1 is not 1048576 or more");
+        assertThatThrownBy(() -> storage.onHeap(1)).hasMessage("bytes=1 must be at least 1048576");
+        assertThatThrownBy(() -> storage.checkpointEvery(1)).hasMessage("logBytes=1 must be at least 1048576");
         assertThat(storage).isEqualTo(ChronicleStorage.at(directory)).isNotEqualTo(storage.expecting(5, 5));
     }
 }
