@@ -302,7 +302,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         }
         if (clusterMode && nodes > 1 && config.number(ConfigKey.CLUSTER_PORT) != 0) {
             throw new IllegalArgumentException("cluster-port=" + config.number(ConfigKey.CLUSTER_PORT)
-                    + " cannot be shared by " + nodes + " nodes. Remove it: each bus port is then " + Address.BUS_PORT_OFFSET
+                    + " cannot be shared by " + nodes + " nodes. Remove it: each bus port is then "
+                    + Address.BUS_PORT_OFFSET
                     + " above the client port");
         }
         int[] chosen = portsFor(nodes);
@@ -372,8 +373,8 @@ public abstract sealed class DeploymentBuilder<B extends DeploymentBuilder<B>>
         }
         if (!consecutivePorts) {
             if (ports.length != nodes) {
-                throw new IllegalArgumentException("ports=" + Arrays.toString(ports) + " has " + ports.length
-                        + " ports for " + nodes + " nodes");
+                throw new IllegalArgumentException(
+                        "ports=" + Arrays.toString(ports) + " has " + ports.length + " ports for " + nodes + " nodes");
             }
             return ports.clone();
         }

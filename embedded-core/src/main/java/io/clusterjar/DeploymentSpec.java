@@ -128,7 +128,8 @@ public final class DeploymentSpec {
      */
     public DeploymentSpec resized(int masters, int replicasPerMaster) {
         if (!cluster && sentinels == null && masters != 1 && masters() == 1) {
-            throw new IllegalArgumentException("masters=" + masters + ": a standalone deployment with one master can only be resized to masters=1");
+            throw new IllegalArgumentException("masters=" + masters
+                    + ": a standalone deployment with one master can only be resized to masters=1");
         }
         ClusterShape wanted = EmbeddedClusterBuilder.shape(masters, replicasPerMaster);
         ClusterShape other = shape.joined() ? wanted : new ClusterShape(wanted.nodes(), 0, false);

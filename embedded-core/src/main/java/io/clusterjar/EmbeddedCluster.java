@@ -74,7 +74,9 @@ public final class EmbeddedCluster extends RedisDeployment {
                     .flatMap(node -> node.member().ownerOf(slot).stream())
                     .findFirst());
             throw new ClusterjarException("slot " + slot + " is "
-                    + outside.map(at -> "owned by " + at + ", a node outside this deployment").orElse("not assigned to any node") + "\n"
+                    + outside.map(at -> "owned by " + at + ", a node outside this deployment")
+                            .orElse("not assigned to any node")
+                    + "\n"
                     + describe());
         }
         return owner;

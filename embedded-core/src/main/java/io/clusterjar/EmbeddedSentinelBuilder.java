@@ -8,8 +8,8 @@ import io.clusterjar.launch.ClusterShape;
 import io.clusterjar.launch.LaunchSpec;
 import io.clusterjar.launch.SentinelShape;
 import io.clusterjar.net.Address;
-import io.clusterjar.time.TimeLimits;
 import io.clusterjar.time.Durations;
+import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -239,8 +239,8 @@ public final class EmbeddedSentinelBuilder extends DeploymentBuilder<EmbeddedSen
     public DeploymentSpec spec() {
         int needed = quorum == 0 ? sentinels / 2 + 1 : quorum;
         if (needed > sentinels) {
-            throw new IllegalArgumentException(
-                    "quorum=" + needed + " is more than sentinels=" + sentinels + ": the quorum could never be reached");
+            throw new IllegalArgumentException("quorum=" + needed + " is more than sentinels=" + sentinels
+                    + ": the quorum could never be reached");
         }
         if (sentinelPort + sentinels - 1 > Address.MAX_PORT) {
             throw new IllegalArgumentException("sentinelPort=" + sentinelPort + " is too high for " + sentinels

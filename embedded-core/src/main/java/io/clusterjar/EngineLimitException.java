@@ -23,12 +23,11 @@ public final class EngineLimitException extends ClusterjarException {
 
     /** Reports a feature that requires nodes started by the deployment. */
     static EngineLimitException ownOnly(String what) {
-        return new EngineLimitException(
-                what + " requires engine EMBEDDED or PROCESS," + " but the deployment uses "
-                        + describe(NodeEngine.EXTERNAL));
+        return new EngineLimitException(what + " requires engine EMBEDDED or PROCESS," + " but the deployment uses "
+                + describe(NodeEngine.EXTERNAL));
     }
 
-    /** Reports that server processes cannot be told apart because the machine lacks a loopback address. */
+    /** Reports that the machine lacks a loopback address that engine PROCESS needs to identify a node. */
     static EngineLimitException missingLoopbackAddress(String address) {
         return new EngineLimitException("Network faults with engine PROCESS need one loopback address per node, but "
                 + address + " is not a local address. Add the addresses (on macOS: sudo ifconfig lo0 alias " + address

@@ -182,7 +182,8 @@ public final class LocalClient implements AutoCloseable {
             ClusterNode next =
                     switch (error.code()) {
                         case "MOVED", "ASK" -> target(error.text());
-                        case "CLUSTERDOWN" -> slot < 0 ? node : findOwner(slot); // the node may be partitioned from the new owner
+                        case "CLUSTERDOWN" ->
+                            slot < 0 ? node : findOwner(slot); // the node may be partitioned from the new owner
                         default -> node;
                     };
             asking = error.code().equals("ASK");
@@ -194,7 +195,8 @@ public final class LocalClient implements AutoCloseable {
                 owners[slot] = node;
             }
         }
-        throw new ClusterjarException("The command was not served after more than " + MAX_REDIRECTS + " redirects\n" + deployment.describe());
+        throw new ClusterjarException(
+                "The command was not served after more than " + MAX_REDIRECTS + " redirects\n" + deployment.describe());
     }
 
     private RespValue ask(ServerNode node, byte[]... words) {

@@ -67,7 +67,9 @@ final class RealServers {
                 : List.of(named.strip().split("\\s*,\\s*"));
         if (first.isEmpty()) {
             throw new StartFailedException(
-                    "engine EXTERNAL: " + NodeEngine.EXTERNAL_PROPERTY + " is not set. Set it to host:port, or call external(..)", null);
+                    "engine EXTERNAL: " + NodeEngine.EXTERNAL_PROPERTY
+                            + " is not set. Set it to host:port, or call external(..)",
+                    null);
         }
         ExternalData told = choice.data();
         ExternalData data = told != null ? told : Setting.word(NodeEngine.EXTERNAL_DATA_PROPERTY, ExternalData.REFUSE);
@@ -110,7 +112,8 @@ final class RealServers {
                 colon = -1;
             }
             if (colon < 1) {
-                throw new IllegalArgumentException(parameter + "=" + text + " is not a host:port address such as 127.0.0.1:7000");
+                throw new IllegalArgumentException(
+                        parameter + "=" + text + " is not a host:port address such as 127.0.0.1:7000");
             }
         }
         return addresses;

@@ -87,8 +87,8 @@ public final class Twemproxy extends ProxySpec {
         Objects.requireNonNull(directive, "directive");
         Objects.requireNonNull(value, "value");
         if (directive.equals("listen") || directive.equals("servers")) {
-            throw new IllegalArgumentException(
-                    directive + "=" + value + " cannot be overridden: use port(..) for listen; the servers are the deployment's masters");
+            throw new IllegalArgumentException(directive + "=" + value
+                    + " cannot be overridden: use port(..) for listen; the servers are the deployment's masters");
         }
         Map<String, String> more = new HashMap<>(changes);
         more.put(directive, value);
@@ -172,8 +172,8 @@ public final class Twemproxy extends ProxySpec {
     private static PoolConfig before(List<ClusterNode> masters, PoolConfig pool) {
         int servers = pool.servers().size();
         if (servers > masters.size()) {
-            throw new IllegalArgumentException("pool " + pool.name() + " has " + servers + " servers, but the deployment has only "
-                    + masters.size() + " masters");
+            throw new IllegalArgumentException("pool " + pool.name() + " has " + servers
+                    + " servers, but the deployment has only " + masters.size() + " masters");
         }
         return pool.moved(
                 masters.stream().map(master -> master.member().address()).toList());

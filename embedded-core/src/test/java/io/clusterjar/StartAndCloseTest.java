@@ -37,8 +37,7 @@ class StartAndCloseTest {
                 bad("contains a duplicate port", builder -> builder.ports(7000, 7001, 7000)),
                 bad("has 2 ports for 3 nodes", builder -> builder.ports(7000, 7001)
                         .start()),
-                bad("is too high for 3 nodes", builder -> builder.port(65_534)
-                        .start()),
+                bad("is too high for 3 nodes", builder -> builder.port(65_534).start()),
                 bad("eventLoops=0 is not within 1 to 64", builder -> builder.eventLoops(0)),
                 bad("appendonly", builder -> builder.config("apendonly", "yes")),
                 bad("appendfsync=often", builder -> builder.config("appendfsync", "often")),

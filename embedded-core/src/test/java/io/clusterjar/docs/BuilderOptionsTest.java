@@ -26,7 +26,14 @@ class BuilderOptionsTest {
     private static final Path PAGE = Path.of("../docs/reference/builder-options.md");
 
     @ParameterizedTest
-    @ValueSource(classes = {DeploymentBuilder.class, EmbeddedClusterBuilder.class, EmbeddedRedisBuilder.class, EmbeddedSentinelBuilder.class, ChronicleStorage.class})
+    @ValueSource(
+            classes = {
+                DeploymentBuilder.class,
+                EmbeddedClusterBuilder.class,
+                EmbeddedRedisBuilder.class,
+                EmbeddedSentinelBuilder.class,
+                ChronicleStorage.class
+            })
     void shouldListEveryPublicMethod(Class<?> builder) throws IOException {
         List<String> rows = Arrays.stream(builder.getDeclaredMethods())
                 .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
@@ -35,7 +42,8 @@ class BuilderOptionsTest {
                 .toList();
 
         assertThat(rows).isNotEmpty();
-        assertThat(section("(`" + builder.getSimpleName() + "`)") + section("Starting")).contains(rows);
+        assertThat(section("(`" + builder.getSimpleName() + "`)") + section("Starting"))
+                .contains(rows);
     }
 
     @Test

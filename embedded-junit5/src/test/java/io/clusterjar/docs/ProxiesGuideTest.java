@@ -24,7 +24,8 @@ class ProxiesGuideTest {
 
     @Test
     void shouldReadAcrossSlotsThroughPredixy() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
+        try (EmbeddedCluster cluster =
+                        EmbeddedCluster.builder().masters(3).replicas(1).start();
                 ProxyNode proxy = cluster.proxy(Predixy.defaults());
                 Jedis jedis = new Jedis(proxy.host(), proxy.port())) {
             jedis.mset("a", "1", "b", "2"); // different slots, but no MOVED or CROSSSLOT

@@ -56,7 +56,9 @@ class SentinelGuideTest {
             redis.network().partition(next, last, Cut.BLACKHOLE.on(Plane.REPLICATION)); // stalls the first failover
             redis.sentinel(0).execute("SENTINEL", "FAILOVER", "mymaster");
             SentinelNode second = redis.sentinel(1);
-            redis.await().fastForward().until("promotion", () -> second.masterOf("mymaster").orElseThrow() == next);
+            redis.await()
+                    .fastForward()
+                    .until("promotion", () -> second.masterOf("mymaster").orElseThrow() == next);
             redis.clock().advance(Duration.ofSeconds(1));
             second.execute("SENTINEL", "FAILOVER", "mymaster"); // back to the old master
             redis.await().fastForward().until("no master", () -> redis.masters().isEmpty());

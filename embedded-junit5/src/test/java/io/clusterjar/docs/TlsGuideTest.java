@@ -37,7 +37,8 @@ class TlsGuideTest {
     @Test
     void shouldConnectWithLettuce() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().tls().start();
-                RedisClusterClient client = RedisClusterClient.create("rediss://" + cluster.addresses().get(0))) {
+                RedisClusterClient client = RedisClusterClient.create(
+                        "rediss://" + cluster.addresses().get(0))) {
             Tls tls = cluster.tls();
             SslOptions ssl = SslOptions.builder()
                     .truststore(tls.trustStore().toFile(), tls.storePassword())
