@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * connect over TCP, while the test controls the network, the clock and node failures.
  *
  * <pre>{@code
- * try (var redis = EmbeddedSentinel.builder().masters("mymaster", "orders").replicas(2).sentinels(3).quorum(2).start()) {
+ * try (var redis = EmbeddedSentinel.builder().masters("mymaster", "orders").replicas(2).start()) {
  *     ClusterNode old = redis.masterNamed("mymaster");
  *     old.crash();
  *     redis.await().fastForward().masterOf("mymaster").isNot(old);

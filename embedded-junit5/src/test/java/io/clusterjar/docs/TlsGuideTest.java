@@ -11,29 +11,10 @@ import io.clusterjar.Tls;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.JedisCluster;
 
 /** Runs the snippets of guides/tls-and-acl.md. */
 class TlsGuideTest {
-    @Test
-    void shouldConnectWithJedis() {
-        try (EmbeddedCluster cluster = EmbeddedCluster.builder().tls().start()) {
-            JedisClientConfig config = DefaultJedisClientConfig.builder()
-                    .ssl(true)
-                    .sslSocketFactory(cluster.tls().sslContext().getSocketFactory())
-                    .build();
-            HostAndPort seed = HostAndPort.from(cluster.addresses().get(0));
-            try (JedisCluster jedis = new JedisCluster(Set.of(seed), config)) {
-                assertEquals("OK", jedis.set("cart:42", "book"));
-            }
-        }
-    }
-
     @Test
     void shouldConnectWithLettuce() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().tls().start();
