@@ -3,7 +3,7 @@ package io.clusterjar;
 import io.clusterjar.launch.Launcher;
 import io.clusterjar.net.virtual.MessageFilter;
 
-/** Bus messages that are dropped or doubled: nothing is kept. */
+/** A fault that drops or duplicates cluster bus messages. */
 record AlteredMessages(Launcher launcher, MessageFilter filter) implements MessageFault {
     @Override
     public long matched() {

@@ -3,10 +3,7 @@ package io.clusterjar;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A condition of a user, which does not hold yet when it throws: it may ask through a client that is in the middle of a
- * fail-over.
- */
+/** Evaluates a user's condition. An exception counts as false, because clients throw during a failover. */
 final class Attempts implements BooleanSupplier {
     private final Await.Condition condition;
     private @Nullable Throwable failure;
@@ -21,17 +18,17 @@ final class Attempts implements BooleanSupplier {
         try {
             return condition.holds();
         } catch (DeploymentClosedException e) {
-            throw e; // it will never hold
+            throw e; // retrying cannot succeed
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the nodes", e);
+            throw new IllegalStateException("Interrupted while waiting for a condition", e);
         } catch (Exception | AssertionError e) {
             failure = e;
             return false;
         }
     }
 
-    /** The same, with what the last attempt threw. */
+    /** Adds the failure of the last attempt, if any, to the timeout exception. */
     AwaitTimeoutException explain(AwaitTimeoutException timeout) {
         if (failure == null) {
             return timeout;

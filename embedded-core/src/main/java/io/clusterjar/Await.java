@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.runtime.World;
 import io.clusterjar.time.TimeLimits;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
@@ -13,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for what a test needs to be true. The questions are answered by what happens in the nodes, never by sleeping:
- * they are looked at again after each turn of the nodes, and the call returns in the very turn in which they hold.
+ * Waits for a state of the deployment. Built-in conditions are evaluated after every event-loop iteration, so a wait
+ * returns as soon as its condition holds.
  *
  * <pre>{@code
  * cluster.await().masterOf("cart:42").isNot(old);
@@ -22,19 +23,18 @@ import org.jspecify.annotations.Nullable;
  * cluster.await().fastForward().masterOf("cart:42").isNot(old); // node timeouts pass in milliseconds
  * }</pre>
  *
- * <p>Deadlines are in real time. In virtual time they are in the cluster's, and {@link #fastForward()} puts
- * {@link #FAST_FORWARD_LIMIT} in their place.
+ * <p>The timeout is measured in real time. In virtual time it is measured in cluster time, and {@link #fastForward()}
+ * replaces it with {@link #FAST_FORWARD_LIMIT}. A wait that times out throws {@link AwaitTimeoutException}.
  *
- * <p>Immutable; may be used by any thread that is not a node's own. When the deadline passes, {@link
- * AwaitTimeoutException} says what was awaited and how every node stood.
+ * <p>Immutable and thread-safe. Do not wait on a node's event-loop thread.
  *
  * @since 0.1.0
  */
 public final class Await {
-    /** Deadline when none is given, in real time. */
+    /** The default timeout, 60 seconds. */
     public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(60);
 
-    /** How much cluster time {@link #fastForward()} may pass before it gives up. */
+    /** The maximum cluster time that {@link #fastForward()} skips in one wait, one hour. */
     public static final Duration FAST_FORWARD_LIMIT = Duration.ofHours(1);
 
     private final RedisDeployment deployment;
@@ -48,32 +48,34 @@ public final class Await {
     }
 
     /**
-     * The same with another deadline. It also ends waits for this deployment inside a condition, such as that of a
-     * {@link LocalClient}. Other code that blocks in a condition is not interrupted: give it a timeout of its own.
+     * Returns a copy with a different timeout. The timeout also ends nested waits on this deployment, such as a
+     * {@link LocalClient} call in a condition. Other blocking code in a condition is not interrupted and needs its own
+     * timeout.
      *
-     * @param realTime more than zero, up to fifty years; real time, whatever the cluster's clock does; in virtual time,
-     *     the cluster's
+     * @param realTime positive, at most 50 years; in virtual time it is measured in cluster time
      */
     public Await atMost(Duration realTime) {
         Objects.requireNonNull(realTime, "realTime");
         if (realTime.isZero() || realTime.isNegative()) {
-            throw new IllegalArgumentException("realTime=" + realTime + " is not more than zero");
+            throw new IllegalArgumentException("realTime=" + Durations.format(realTime) + " must be positive");
         }
         return new Await(deployment, TimeLimits.checkSize("realTime", realTime), fastForward);
     }
 
     /**
-     * The same, but the cluster's clock runs at full speed while waiting: it jumps from event to event, so that a node
-     * timeout of 15 s passes in milliseconds. Times to live of keys pass as well. After {@link #FAST_FORWARD_LIMIT} of
-     * cluster time it gives up, or, where other threads have a part in what is awaited ({@link #until} and its like), goes
-     * on without hurry to the deadline.
+     * Returns a copy that advances the cluster clock from event to event while it waits. A node timeout of 15 seconds
+     * then passes in milliseconds, and keys expire accordingly.
+     *
+     * <p>Built-in conditions time out after {@link #FAST_FORWARD_LIMIT} of cluster time. {@link #until},
+     * {@link #untilAsserted} and {@link #resultOf} may depend on other threads, so they continue at normal speed until
+     * the timeout.
      */
     public Await fastForward() {
         return new Await(deployment, deadline, true);
     }
 
     /**
-     * Waits for the master of the slot that {@code key} is in. With sentinels, {@code key} is the name of a master.
+     * Returns the conditions on the master of a key's slot. With Sentinel, {@code key} is the name of a master.
      *
      * @throws ClusterjarException if the deployment has several standalone masters, so that the key is ambiguous
      */
@@ -84,7 +86,7 @@ public final class Await {
     }
 
     /**
-     * Waits for the master that the sentinels monitor under {@code name}.
+     * Returns the conditions on the master that the sentinels monitor under {@code name}.
      *
      * @throws ClusterjarException if the deployment has no sentinels
      */
@@ -98,8 +100,9 @@ public final class Await {
     }
 
     /**
-     * Waits for the master of {@code slot}, 0 to 16383.
+     * Returns the conditions on the master of a slot.
      *
+     * @param slot 0 to 16383
      * @throws ClusterjarException if the deployment has several masters and is not a cluster
      */
     public MasterAwait masterOfSlot(int slot) {
@@ -108,7 +111,7 @@ public final class Await {
         return new MasterAwait("master of slot " + slot, () -> deployment.masterOfSlotOrNull(slot));
     }
 
-    /** Waits for something that one node knows or is. */
+    /** Returns the conditions on one node. */
     public NodeAwait node(ClusterNode node) {
         ClusterNode.requireIn(deployment, "node", node);
         return new NodeAwait(node);
@@ -123,9 +126,9 @@ public final class Await {
     }
 
     /**
-     * Waits until the cluster is whole: every running node shows the same owner for every slot and {@code
-     * cluster_state:ok}, nobody suspects a running node, no slot is open, and every running replica of a running master
-     * has all that its master has. If the owner of a slot is down or paused, this waits for the failover.
+     * Waits until the deployment has converged. In a cluster, all running nodes agree on the owner of every slot and
+     * report {@code cluster_state:ok}, no running node is suspected, no slot is migrating, and every running replica of
+     * a running master has caught up. If the owner of a slot is down or paused, this waits for the failover.
      *
      * <p>A standalone deployment has converged when each master, or a replica that replaced it, is running, and every
      * running replica is in sync with a running master.
@@ -134,7 +137,7 @@ public final class Await {
      * {@code masterOf(key).isNot(master)} to wait for the failover of an isolated master.
      */
     public void converged() {
-        standing("converged", deployment::converged);
+        standing("the deployment to converge", deployment::converged);
     }
 
     /**
@@ -143,25 +146,22 @@ public final class Await {
      * masters as well. To ensure that a write survives a failover, call this before stopping the master.
      */
     public void replicated() {
-        standing("replicated", deployment::runningAndReplicated);
+        standing("the replicas to catch up", deployment::runningAndReplicated);
     }
 
     /**
-     * Waits until {@code condition} holds.
+     * Waits until a condition is true. The nodes keep running, so the condition may use a real client. To read several
+     * values consistently, use {@link RedisDeployment#atOneMoment}.
      *
      * <pre>{@code
      * cluster.await().fastForward().until("the cart is back", () -> "book".equals(jedis.get("cart:42")));
      * }</pre>
      *
-     * @param description what the message calls it when the deadline passes
-     * @param condition looked at after each turn of the nodes and ten times a second, with {@link #fastForward} after
-     *     every 50 ms of cluster time. The nodes go on meanwhile, so it may ask them through a real client, and look at
-     *     what the application does on other threads. It does not hold yet when it throws, as clients do in the middle
-     *     of a fail-over. What has to be true at one and the same moment is asked by
-     *     {@link RedisDeployment#atOneMoment}.
-     * @throws AwaitTimeoutException when it does not hold by the deadline; its cause is what the condition threw last,
-     *     if it did
-     * @throws IllegalStateException when the thread is interrupted meanwhile
+     * @param description names the condition in the timeout message
+     * @param condition evaluated after every event-loop iteration and ten times per second, or every 50 ms of cluster
+     *     time with {@link #fastForward}; an exception counts as false
+     * @throws AwaitTimeoutException on timeout; the cause is the exception of the last attempt, if any
+     * @throws IllegalStateException if the thread is interrupted
      */
     public void until(String description, Condition condition) {
         Objects.requireNonNull(condition, "condition");
@@ -176,12 +176,11 @@ public final class Await {
     }
 
     /**
-     * Waits until something is done that runs on other threads, such as an asynchronous command of a client, and lets
-     * cluster time pass meanwhile as it is told to.
+     * Waits for a future, such as an asynchronous client command, and returns its result. Cluster time passes as it
+     * does in {@link #until}.
      *
-     * @return its result
-     * @throws CompletionException when it failed; the cause is why
-     * @throws java.util.concurrent.CancellationException when it was cancelled
+     * @throws CompletionException if the future failed
+     * @throws java.util.concurrent.CancellationException if the future was cancelled
      */
     public <T extends @Nullable Object> T resultOf(Future<T> future) {
         Objects.requireNonNull(future, "future");
@@ -192,11 +191,11 @@ public final class Await {
             throw new CompletionException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted with the result at hand", e);
+            throw new IllegalStateException("Interrupted while reading the result of a completed future", e);
         }
     }
 
-    /** Waits for what the nodes themselves know: they stand still while it is looked at, so it is of one moment. */
+    /** Waits for a condition on node state. It is evaluated at safepoints, so it sees a consistent snapshot. */
     void standing(String description, BooleanSupplier condition) {
         deployment.checkOpen();
         held(description, Behind.ask(() -> world().await(condition, deadline, longestJump())));
@@ -212,53 +211,53 @@ public final class Await {
 
     private void held(String description, boolean held) {
         if (!held) {
-            String most = longestJump().isZero() ? "" : " or " + FAST_FORWARD_LIMIT + " of cluster time";
+            String most = longestJump().isZero() ? "" : " (or " + Durations.format(FAST_FORWARD_LIMIT) + " of cluster time)";
             throw new AwaitTimeoutException(
-                    "awaited, but not within " + deadline + most + ": " + description + "\n" + deployment.describe());
+                    "Timed out after " + Durations.format(deadline) + most + " waiting for " + description + "\n" + deployment.describe());
         }
     }
 
     /**
-     * Waits until assertions pass, of whatever library:
+     * Retries assertions of any library until they pass.
      *
      * <pre>{@code
      * cluster.await().fastForward().untilAsserted(() -> assertThat(cluster).masterOf("cart:42").isNot(old));
      * }</pre>
      *
-     * @param assertions run as the condition of {@link #until} is
-     * @throws AwaitTimeoutException when they still fail at the deadline; its cause is the last failure
+     * @param assertions run as often as the condition of {@link #until}
+     * @throws AwaitTimeoutException on timeout; the cause is the last failure
      */
     public void untilAsserted(Assertions assertions) {
         Objects.requireNonNull(assertions, "assertions");
-        until("assertions that pass", () -> {
+        until("the assertions to pass", () -> {
             assertions.run();
             return true;
         });
     }
 
-    /** What {@link #until} waits for. */
+    /** A condition for {@link #until}. */
     @FunctionalInterface
     public interface Condition {
         /**
-         * Whether it holds now.
+         * Returns whether the condition is true.
          *
-         * @throws Exception whatever it likes: it does not hold yet
+         * @throws Exception any exception, which counts as false
          */
         boolean holds() throws Exception;
     }
 
-    /** What {@link #untilAsserted} runs. */
+    /** Assertions for {@link #untilAsserted}. */
     @FunctionalInterface
     public interface Assertions {
         /**
-         * Returns when all is as it should be.
+         * Runs the assertions.
          *
-         * @throws Exception whatever it likes, as an {@link AssertionError}: it is not so yet
+         * @throws Exception any exception, which causes a retry, as an {@link AssertionError} does
          */
         void run() throws Exception;
     }
 
-    /** Questions about the master of a slot. */
+    /** Conditions on the master of a slot or of a Sentinel master name. */
     public final class MasterAwait {
         private final String subject;
         private final Supplier<@Nullable ClusterNode> master;
@@ -268,21 +267,21 @@ public final class Await {
             this.master = master;
         }
 
-        /** Waits until a running node other than {@code old} is it; that node. */
+        /** Waits until a running node other than {@code old} is the master, and returns that node. */
         public ClusterNode isNot(ClusterNode old) {
             ClusterNode.requireIn(deployment, "old", old);
-            return found(subject + " is not " + old.name(), node -> node != old);
+            return found("the " + subject + " to change from " + old.name(), node -> node != old);
         }
 
-        /** Waits until {@code node} is it. */
+        /** Waits until {@code node} is the master, and returns it. */
         public ClusterNode is(ClusterNode node) {
             ClusterNode.requireIn(deployment, "node", node);
-            return found(subject + " is " + node.name(), found -> found == node);
+            return found("the " + subject + " to be " + node.name(), found -> found == node);
         }
 
-        /** Waits until a running node is it; that node. */
+        /** Waits until any running node is the master, and returns that node. */
         public ClusterNode isKnown() {
-            return found(subject + " is known", node -> true);
+            return found("a running " + subject, node -> true);
         }
 
         private ClusterNode found(String description, java.util.function.Predicate<ClusterNode> wanted) {
@@ -296,7 +295,7 @@ public final class Await {
         }
     }
 
-    /** Questions about one node. */
+    /** Conditions on one node. */
     public final class NodeAwait {
         private final ClusterNode node;
 
@@ -304,49 +303,49 @@ public final class Await {
             this.node = node;
         }
 
-        /** Waits until it runs. */
+        /** Waits until the node is running. */
         public void isRunning() {
-            standing(node.name() + " runs", node::isRunning);
+            standing(node.name() + " to be running", node::isRunning);
         }
 
-        /** Waits until it has no process: it crashed, failed or was stopped. */
+        /** Waits until the node has crashed or stopped. */
         public void isDown() {
-            standing(node.name() + " is down", () -> node.state() == NodeState.DOWN);
+            standing(node.name() + " to be down", () -> node.state() == NodeState.DOWN);
         }
 
-        /** Waits until it is a master. */
+        /** Waits until the node is a running master. */
         public void isMaster() {
-            standing(node.name() + " is a master", () -> node.isRunning() && node.role() == NodeRole.MASTER);
+            standing(node.name() + " to be a master", () -> node.isRunning() && node.role() == NodeRole.MASTER);
         }
 
-        /** Waits until it is a replica. */
+        /** Waits until the node is a running replica. */
         public void isReplica() {
-            standing(node.name() + " is a replica", () -> node.isRunning() && node.role() == NodeRole.REPLICA);
+            standing(node.name() + " to be a replica", () -> node.isRunning() && node.role() == NodeRole.REPLICA);
         }
 
-        /** Waits until it is a replica of {@code master} and its link is up. */
+        /** Waits until the node is a replica of {@code master} and its replication link is up. */
         public void isReplicaOf(ClusterNode master) {
             ClusterNode.requireIn(deployment, "master", master);
             standing(
-                    node.name() + " is a replica of " + master.name(),
+                    node.name() + " to be a replica of " + master.name(),
                     () -> node.isRunning() && node.isLinkedTo(master));
         }
 
-        /** Waits until it says {@code cluster_state:ok}. */
+        /** Waits until the node reports {@code cluster_state:ok}. */
         public void isClusterOk() {
-            standing(node.name() + " says cluster_state:ok", () -> node.isRunning() && node.isClusterOk());
+            standing(node.name() + " to report cluster_state:ok", () -> node.isRunning() && node.isClusterOk());
         }
 
-        /** Waits until it says {@code cluster_state:fail}. */
+        /** Waits until the node reports {@code cluster_state:fail}. */
         public void isClusterDown() {
-            standing(node.name() + " says cluster_state:fail", () -> node.isRunning() && !node.isClusterOk());
+            standing(node.name() + " to report cluster_state:fail", () -> node.isRunning() && !node.isClusterOk());
         }
 
-        /** Waits until it holds {@code other} for failed. */
+        /** Waits until the node marks {@code other} as {@code FAIL}. */
         public void seesFailed(ClusterNode other) {
             ClusterNode.requireIn(deployment, "other", other);
             standing(
-                    node.name() + " holds " + other.name() + " for failed",
+                    node.name() + " to mark " + other.name() + " as FAIL",
                     () -> node.isRunning() && node.seesFailed(other));
         }
     }

@@ -1,7 +1,7 @@
 package io.clusterjar;
 
 /**
- * What was awaited did not happen in time; the message says what was awaited, and how the cluster stood.
+ * Thrown when a wait times out. The message names the condition and lists the state of every node.
  *
  * @since 0.1.0
  */

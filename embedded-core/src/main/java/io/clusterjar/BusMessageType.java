@@ -1,31 +1,31 @@
 package io.clusterjar;
 
 /**
- * The messages of the cluster bus, in the order of their numbers on the wire.
+ * The message types of the cluster bus, in the order of their wire codes.
  *
  * @since 0.1.0
  */
 public enum BusMessageType {
-    /** Are you there? With gossip. */
+    /** A heartbeat request, with gossip. */
     PING,
-    /** I am here. With gossip. */
+    /** A heartbeat reply or a configuration announcement, with gossip. */
     PONG,
-    /** Let me join. */
+    /** A request to join the cluster. */
     MEET,
-    /** A node has failed, as most masters say. */
+    /** An announcement that a majority of masters considers a node failed. */
     FAIL,
-    /** A message for subscribers. */
+    /** A Pub/Sub message. */
     PUBLISH,
-    /** A replica asks for votes. */
+    /** A replica's request for votes. */
     FAILOVER_AUTH_REQUEST,
-    /** A master votes. */
+    /** A master's vote. */
     FAILOVER_AUTH_ACK,
-    /** Your view of somebody's slots is old. */
+    /** A correction of the receiver's outdated slot configuration. */
     UPDATE,
-    /** A replica asks its master to pause for a manual failover. */
+    /** A replica's request that its master pause writes for a manual failover. */
     MFSTART,
-    /** A module's message. */
+    /** A message of a Redis module. */
     MODULE,
-    /** A message for subscribers of a shard channel. */
+    /** A sharded Pub/Sub message. */
     PUBLISHSHARD
 }

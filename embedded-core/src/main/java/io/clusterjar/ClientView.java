@@ -8,13 +8,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A place of its own in the network for a client: every node has one more address here, which only this client uses,
- * and whatever names nodes to it, such as redirects, {@code CLUSTER SLOTS} or {@code INFO}, names these addresses. So
- * faults can concern this client and no other, and two clients can stand on two sides of a partition.
+ * A separate network endpoint for a client, so that faults can affect this client alone. Every node has an additional
+ * address in the view. Redirects, {@code CLUSTER SLOTS} and {@code INFO} return these addresses to the view's clients.
+ * Two clients can therefore be on different sides of a partition.
  *
- * <p>All callers that use the same name share one view. It ends with its deployment and need not be closed.
- *
- * <p>Give {@link #addresses()} to a real client for its start; the rest it learns from the nodes.
+ * <p>Use {@link #addresses()} as the seed nodes of a real client. Callers that use the same name share one view. A view
+ * is thread-safe, ends with its deployment and need not be closed.
  *
  * @since 0.1.0
  */
@@ -34,7 +33,7 @@ public final class ClientView implements Endpoint, AutoCloseable {
         return deployment;
     }
 
-    /** What the network calls it. */
+    /** Returns the endpoint name in the virtual network. */
     String endpoint() {
         return view.endpoint();
     }
@@ -45,8 +44,10 @@ public final class ClientView implements Endpoint, AutoCloseable {
     }
 
     /**
-     * Stands on {@code node}'s side from now on: a fault that names the node, such as its isolation, concerns this
-     * client as it does the node, and the two reach each other through it.
+     * Places the client on the same side of the network as {@code node}. Faults that name the node also apply to the
+     * client, and the two can still reach each other when the node is isolated.
+     *
+     * @return this view
      */
     public ClientView placeWith(ServerNode node) {
         ServerNode.requireIn(deployment, "node", node);
@@ -54,24 +55,28 @@ public final class ClientView implements Endpoint, AutoCloseable {
         return this;
     }
 
-    /** Stands on nobody's side, as clients do at first: cut off from every node that is isolated. */
+    /**
+     * Restores the initial placement, in which the client cannot reach isolated nodes.
+     *
+     * @return this view
+     */
     public ClientView placeAlone() {
         Behind.run(() -> view.placeWith(null));
         return this;
     }
 
-    /** The addresses of all nodes for this client, as {@code host:port}, in the nodes' order. */
+    /** Returns the addresses of all nodes in this view as {@code host:port}, in node order. */
     public List<String> addresses() {
         return deployment.nodes().stream().map(this::addressOf).toList();
     }
 
-    /** The address of a node for this client. */
+    /** Returns the address of a node in this view as {@code host:port}. */
     public String addressOf(ServerNode node) {
         Objects.requireNonNull(node, "node");
         return here(node).toString();
     }
 
-    /** The port of a node for this client. */
+    /** Returns the port of a node in this view. */
     public int portOf(ServerNode node) {
         Objects.requireNonNull(node, "node");
         return here(node).port();
@@ -82,20 +87,20 @@ public final class ClientView implements Endpoint, AutoCloseable {
     }
 
     /**
-     * A socket of this client, not connected yet, over the virtual network of a cluster in virtual time; for client
-     * libraries that take a socket factory. Connecting and reading wait in virtual time, {@code SO_TIMEOUT} included,
-     * and faults look as they do on a real socket: refused, reset, or silence. Writing never waits. To be used by the
-     * threads of the simulation and the one that owns the cluster.
+     * Creates an unconnected socket on the virtual network, for client libraries that accept a socket factory. Connects
+     * and reads block in virtual time and honour {@code SO_TIMEOUT}; writes never block. Faults appear as on a real
+     * socket: as a refused connection, a reset or a timeout. Use the socket only on simulation threads or on the thread
+     * that owns the deployment.
      *
-     * @throws IllegalStateException when the cluster lives in real time; there every socket reaches
-     *     {@link #addresses()}
+     * @throws IllegalStateException if the deployment runs in real time; connect an ordinary socket to
+     *     {@link #addresses()} instead
      */
     public Socket socket() {
         if (deployment.launcher().world() instanceof SteppedWorld world) {
             return world.client(name).socket();
         }
         throw new ClusterjarException(
-                deployment.launcher().name() + " lives in real time: connect a socket of your own to addresses()");
+                deployment.launcher().name() + " runs in real time, and socket() requires virtual time. Connect to addresses() instead.");
     }
 
     /**

@@ -5,11 +5,15 @@ import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
 /**
- * The clock of a deployment. It drives everything that takes time in its nodes: times to live, blocking time-outs,
- * failure detection, elections, replication's time-outs, latencies of the virtual network.
+ * The clock of a deployment. It drives TTLs, blocking-command timeouts, failure detection, elections, replication
+ * timeouts and network latency.
  *
- * <p>By itself it runs with real time. Clients outside keep their own clocks: a Jedis socket time-out passes in real
- * time. May be used by any thread.
+ * <pre>{@code
+ * cluster.clock().advance(Duration.ofMinutes(30)); // keys with a shorter TTL have expired
+ * }</pre>
+ *
+ * <p>By default the clock follows real time. It does not affect clients: a Jedis socket timeout always passes in real
+ * time. Thread-safe.
  *
  * <p>During the first two seconds of a script, cluster time passes no faster than real time. Advancing or speeding up
  * the clock therefore does not make an ordinary script busy.
@@ -18,63 +22,58 @@ import java.util.function.BooleanSupplier;
  */
 public interface ClusterClock {
     /**
-     * Cluster time. It begins at the machine's wall time when the deployment starts, and is never behind it then.
-     * Afterwards it goes by the machine's monotonic clock. When the machine's wall clock is set by more than a second,
-     * as by NTP after the start or when the machine has slept, it follows within a second, as Redis does: dates that
-     * clients name, and times to live that are saved, stay right.
+     * Returns the cluster time. It starts no earlier than the system time and then follows the monotonic system clock.
+     * If the system time jumps by more than a second, for example after an NTP step or a suspend, the cluster time
+     * follows within a second. This keeps absolute expiry times correct, as in Redis.
      *
-     * <p>Once it was advanced, fast-forwarded, frozen or sped up it is the test's own: nothing in the cluster jumps any
-     * more, whatever becomes of the machine's clock. Nor does it ever in virtual time.
+     * <p>The clock ignores such jumps in virtual time, and once it has been advanced, fast-forwarded, frozen or sped
+     * up.
      */
     Instant now();
 
     /**
-     * Lets {@code duration} of cluster time pass as fast as it can: the clock jumps from event to event, and everything
-     * that is due in between happens in its order, with real clients served. Returns when the time has passed.
-     *
-     * <p>It costs what is due in it: an hour of an idle six-node cluster some 0.2 seconds of a core, and up to two for
-     * the first hour in a JVM. Other threads can use the deployment meanwhile, also close it: they come in between two
-     * events.
+     * Advances the clock as fast as possible and returns when the time has passed. All events that are due run in
+     * order, and real clients are served in between. The cost depends on the number of events. Other threads can use or
+     * close the deployment meanwhile.
      *
      * @param duration zero to 50 years
-     * @throws IllegalStateException when the thread is interrupted, or the deployment closed, before the time has
-     *     passed
+     * @throws IllegalStateException if the thread is interrupted or the deployment is closed before the time has passed
      */
     void advance(Duration duration);
 
     /**
-     * As {@link #advance}, but stops as soon as {@code condition} holds.
+     * Advances the clock like {@link #advance}, but stops as soon as a condition is true.
      *
-     * @param condition looked at after each event; must not wait
-     * @param atMost most cluster time that may pass; zero to 50 years
-     * @return whether the condition held
+     * @param condition evaluated after each event; must not block
+     * @param atMost the maximum cluster time to advance, zero to 50 years
+     * @return whether the condition became true
      */
     boolean advanceUntil(BooleanSupplier condition, Duration atMost);
 
     /**
-     * Cluster seconds per real second from now on; of a frozen clock, once it runs again.
+     * Sets the speed of the clock, replacing any earlier speed. A frozen clock uses it once it is unfrozen.
      *
-     * @param factor more than 0, at most 10,000; 1 is real time
-     * @return closing it gives real time; another speed takes its place
+     * @param factor cluster seconds per real second; greater than 0 and at most 10,000
+     * @return a fault that restores real-time speed when closed
      * @throws UnsupportedOperationException in virtual time
      */
     Fault speed(double factor);
 
-    /** Cluster seconds per real second, when it is not frozen; 0 in virtual time. */
+    /** Returns the cluster seconds per real second, ignoring a freeze, or 0 in virtual time. */
     double speed();
 
     /**
-     * Stops cluster time; clients are served on, but nothing expires and nobody is suspected. It can be advanced all
-     * the same.
+     * Stops the clock. Nodes still serve clients, but no key expires and no failure is detected. {@link #advance} still
+     * works.
      *
-     * @return closing it lets the clock run on from where it stood
+     * @return a fault that unfreezes the clock when closed
      * @throws UnsupportedOperationException in virtual time
      */
     Fault freeze();
 
-    /** Lets a frozen clock run on from where it stood. */
+    /** Resumes a frozen clock from the time at which it stopped. */
     void unfreeze();
 
-    /** Whether it is frozen. */
+    /** Returns whether the clock is frozen. */
     boolean isFrozen();
 }

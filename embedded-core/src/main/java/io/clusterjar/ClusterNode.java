@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Redis node of a deployment: how it stands among the others, and commands for it. What a test does to it is the same
- * for all servers and stands in {@link ServerNode}.
+ * A Redis node of a cluster, Sentinel or standalone deployment. This class exposes the node's state and runs commands
+ * on it. The methods that inject faults are inherited from {@link ServerNode}.
  *
  * @since 0.1.0
  */
@@ -17,34 +17,30 @@ public final class ClusterNode extends ServerNode {
         super(deployment, member);
     }
 
-    // ---- who it is
-
-    /** Its place among {@link RedisDeployment#nodes()}, from 0; -1 when it was removed. */
+    /** Returns the zero-based index in {@link RedisDeployment#nodes()}, or -1 if the node was removed. */
     public int index() {
         return deployment().nodes().indexOf(this);
     }
 
     /**
-     * Its node id, 40 hexadecimal digits; in a standalone deployment its run id. It changes when it restarts without
-     * data.
+     * Returns the node ID, 40 hexadecimal digits, or the run ID without cluster mode. The ID changes when the node
+     * restarts without data.
      */
     public String id() {
         return facts().id();
     }
 
-    // ---- how it stands
-
-    /** What it holds itself for; of a node that is down, what it was last. */
+    /** Returns the role that the node reports, or its last role if it is down. */
     public NodeRole role() {
         return facts().master() ? NodeRole.MASTER : NodeRole.REPLICA;
     }
 
-    /** Whether it holds itself for a master. */
+    /** Returns whether {@link #role()} is {@link NodeRole#MASTER}. */
     public boolean isMaster() {
         return role() == NodeRole.MASTER;
     }
 
-    /** The master that it follows, if it is a replica of a node of this deployment. */
+    /** Returns the node's master, or empty if it is not a replica of a node of this deployment. */
     public Optional<ClusterNode> master() {
         return facts().masterAddress().flatMap(deployment()::nodeAt);
     }
@@ -62,7 +58,7 @@ public final class ClusterNode extends ServerNode {
                         .isPresent();
     }
 
-    /** How many bytes of replication stream its data are made of; -1 of a real server that does not answer. */
+    /** Returns the replication offset in bytes, or -1 for a real server that does not respond. */
     public long replicationOffset() {
         return facts().offset();
     }
@@ -85,28 +81,28 @@ public final class ClusterNode extends ServerNode {
         return replicationId();
     }
 
-    /** How many keys it holds, in all databases. */
+    /** Returns the number of keys in all databases. */
     public long keyCount() {
         return facts().keys();
     }
 
-    /** Its {@code configEpoch}; its master's when it is a replica, 0 in a standalone deployment. */
+    /** Returns the node's {@code configEpoch}, its master's if it is a replica, or 0 without cluster mode. */
     public long configEpoch() {
         return facts().configEpoch();
     }
 
-    /** The greatest epoch that it has seen, 0 in a standalone deployment. */
+    /** Returns the highest epoch that the node has seen, or 0 without cluster mode. */
     public long currentEpoch() {
         return facts().currentEpoch();
     }
 
-    /** The slots that it holds itself for the owner of, in their order. */
+    /** Returns the slots that the node claims, in ascending order. */
     public List<SlotRange> slots() {
         return facts().slots().stream().map(SlotRange::parse).toList();
     }
 
     /**
-     * Whether it runs and holds itself for the owner of a slot.
+     * Returns whether the node is running and claims a slot.
      *
      * @param slot 0 to 16383
      */
@@ -120,13 +116,13 @@ public final class ClusterNode extends ServerNode {
         return deployment().look(() -> state() != NodeState.DOWN && !member().isLoading() && facts().clusterOk());
     }
 
-    /** Whether it holds {@code other} for failed (FAIL, not only suspected). */
+    /** Returns whether this node marks {@code other} as {@code FAIL}. */
     public boolean seesFailed(ClusterNode other) {
         requireIn(deployment(), "other", other);
         return facts().failed().contains(other.member().address());
     }
 
-    /** Whether it suspects {@code other} (PFAIL) or holds it for failed. */
+    /** Returns whether this node marks {@code other} as {@code PFAIL} or {@code FAIL}. */
     public boolean suspects(ClusterNode other) {
         requireIn(deployment(), "other", other);
         return facts().suspected().contains(other.member().address()) || seesFailed(other);
@@ -136,35 +132,34 @@ public final class ClusterNode extends ServerNode {
         return deployment().look(member()::facts);
     }
 
-    // ---- commands without a client
-
     /**
-     * Runs a command on this node, from inside: no socket, no redirects followed, no fault of the network in between.
-     * The node decides as it would for a client: a replica takes no writes, and keys of other nodes are refused with
-     * {@code MOVED}. But it asks for no password, reads on a replica need no {@code READONLY}, and {@code DEBUG} is
-     * always allowed. A command that would wait answers as in a transaction, at once; one that holds for those that
-     * follow ({@code MULTI}, {@code SUBSCRIBE}) is refused: use a {@link #client()}. It returns when clients would have
-     * their replies: after the script that runs, and with {@code appendfsync always} when what has changed lasts.
+     * Runs a command directly on this node. Network faults do not apply, and redirects are not followed.
      *
-     * @param words the command and its arguments, at least one
+     * <p>As for a client, a replica rejects writes, and keys of other nodes are rejected with {@code MOVED}. Unlike a
+     * client, the caller needs no password and no {@code READONLY}, and {@code DEBUG} is always allowed. Blocking
+     * commands return immediately, as in a transaction. Commands that change the connection state, such as
+     * {@code MULTI} and {@code SUBSCRIBE}, are rejected: use {@link #client()}. The call waits for a running script
+     * and, with {@code appendfsync always}, for the fsync.
+     *
+     * @param words the command name and its arguments
      * @return a {@code String}, {@code Long}, {@code Double}, {@code Boolean}, {@code List}, {@code Map}, {@code Set}
      *     or null
-     * @throws RedisErrorException when the node answers with an error
-     * @throws IllegalStateException when the node does not run
+     * @throws RedisErrorException if the node replies with an error
+     * @throws IllegalStateException if the node is not running
      */
     public @Nullable Object execute(String... words) {
         return deployment().execute(this, words);
     }
 
-    /** A client of this node inside the JVM; redirects are not followed. The caller closes it. */
+    /** Creates an in-process client for this node. It does not follow redirects. The caller must close it. */
     public LocalClient client() {
         deployment().checkOpen();
         return new LocalClient(deployment(), this);
     }
 
     /**
-     * A client of this node inside the JVM, in the name of a user of the nodes: it may what {@code ACL} lets that user do.
-     * A wrong password is told by the first command, as a {@link RedisErrorException}. The caller closes it.
+     * Creates an in-process client for this node that authenticates as an ACL user. If the password is wrong, the first
+     * command throws {@link RedisErrorException}. The caller must close the client.
      */
     public LocalClient client(String user, String password) {
         deployment().checkOpen();

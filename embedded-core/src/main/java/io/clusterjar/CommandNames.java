@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** The commands that a test may speak of: a name that nobody knows is a slip, and nothing would ever be met by it. */
+/** Validates the command names of a request pattern, so that a typo fails instead of never matching. */
 final class CommandNames {
-    /** Of Redis 7.4 and 8 and of Valkey 8 and 9, which clients may ask for, and tests answer. */
+    /** Commands of Redis 7.4 and 8 and of Valkey 8 and 9. Clients may send them, and tests may stub them. */
     private static final Set<String> NEWER = Set.of(
             "client|capa",
             "client|import-source",
@@ -66,10 +66,7 @@ final class CommandNames {
 
     private CommandNames() {}
 
-    /**
-     * Refuses names, in lower case, that are neither of a node's table nor of a newer server's. Those of modules have a
-     * point within, and may be any.
-     */
+    /** Rejects unknown lower-case names. Names with a dot belong to modules and are always accepted. */
     static void check(Set<String> names, RedisDeployment deployment) {
         if (NEWER.containsAll(names)) {
             return;
@@ -80,12 +77,12 @@ final class CommandNames {
                 continue;
             }
             String meant = Spelling.nearest(name, known);
-            throw new IllegalArgumentException("command=" + shown(name) + " is none that is known here"
+            throw new IllegalArgumentException("command=" + shown(name) + " is not a known command"
                     + (meant == null ? "" : "; did you mean " + shown(meant) + "?"));
         }
     }
 
-    /** What those who run can be asked; nothing while nobody runs. */
+    /** Returns the commands of the running servers, or an empty set if none is running. */
     private static Set<String> known(RedisDeployment deployment) {
         List<Supplier<List<CommandSpec>>> tables = new ArrayList<>();
         deployment.look(() -> {

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * How links are cut: said before it happens, so that it is one fault from its first moment on.
+ * The mode, traffic types and direction of a network partition.
  *
  * <pre>{@code
  * network.isolate(node);                                 // BLACKHOLE, both ways, all planes
@@ -25,15 +25,17 @@ import java.util.Set;
  */
 public final class Cut {
     /**
-     * Loses everything, as a dead switch does: streams stall, connecting hangs, and TCP sends again, less and less
-     * often. What links are like that are cut without a word about it.
+     * Drops all packets, so that connections stall and connection attempts hang. The default for {@code isolate} and
+     * {@code partition}.
+     *
+     * @see CutMode#BLACKHOLE
      */
     public static final Cut BLACKHOLE = new Cut(CutMode.BLACKHOLE, EnumSet.allOf(Plane.class), false);
 
-    /** Resets streams at once, and refuses new ones. */
+    /** Resets open connections immediately and refuses new ones. */
     public static final Cut RESET = new Cut(CutMode.RESET, EnumSet.allOf(Plane.class), false);
 
-    /** Keeps everything, and delivers it when the fault is healed. */
+    /** Buffers all traffic and delivers it when the fault is closed. */
     public static final Cut HOLD = new Cut(CutMode.HOLD, EnumSet.allOf(Plane.class), false);
 
     private final CutMode mode;
@@ -46,7 +48,7 @@ public final class Cut {
         this.oneWay = oneWay;
     }
 
-    /** Both ways, on all planes. */
+    /** Returns the cut with this mode, in both directions and on all planes. */
     public static Cut of(CutMode mode) {
         Objects.requireNonNull(mode, "mode");
         return switch (mode) {
@@ -56,7 +58,7 @@ public final class Cut {
         };
     }
 
-    /** The same, but only on these planes: "gossip is fine but replication is dead". */
+    /** Returns a copy that affects only the given traffic types. */
     public Cut on(Plane first, Plane... others) {
         Objects.requireNonNull(first, "first");
         Objects.requireNonNull(others, "others");
@@ -66,8 +68,8 @@ public final class Cut {
     }
 
     /**
-     * The same, but only what goes from the first side to the second is stopped; with {@code isolate}, what the
-     * isolated send.
+     * Returns a copy that blocks only traffic from the first side to the second. With {@code isolate}, it blocks the
+     * traffic that the isolated group sends.
      */
     public Cut oneWay() {
         return new Cut(mode, planes, true);
@@ -82,7 +84,7 @@ public final class Cut {
         return Rules.cut(mode.inner());
     }
 
-    /** The way of cutting, as it stands in descriptions. */
+    /** Returns the mode as it appears in fault descriptions. */
     String word() {
         return mode.name().toLowerCase(Locale.ROOT);
     }

@@ -3,24 +3,27 @@ package io.clusterjar;
 import io.clusterjar.net.LinkCut;
 
 /**
- * How a cut link fails, from the mildest to the worst; where cuts stack, the worst wins.
+ * The failure modes of a partitioned link, from least to most severe. If cuts overlap, the most severe applies.
  *
  * @since 0.1.0
  */
 public enum CutMode {
-    /** Everything is kept, and delivered at the moment of release. */
+    /** Traffic is buffered and delivered when the fault is closed. */
     HOLD(LinkCut.HOLD),
     /**
-     * Everything disappears, as behind a dead switch: streams stall, connecting hangs. TCP sends again after 0.2, 0.6,
-     * 1.4, 3, 6.2 s and so on, always doubling its patience, so what was written arrives with the first attempt after
-     * healing, which may be as long after it as the cut has lasted; real sockets go on within 200 ms, and who is
-     * connecting over one comes in with the next attempt of his kernel, 1, 3, 7 s and so on after the first (on Windows
-     * connecting is refused). A stream whose bytes nobody acknowledged for 924.6 s has timed out, on that side alone;
-     * an idle one notices nothing, unless it is kept alive as Redis keeps its accepted connections
-     * ({@code tcp-keepalive}). Resets disappear as well: the other side learns of them when it writes.
+     * Packets are dropped, so connections stall and connection attempts hang.
+     *
+     * <p>TCP retransmits with exponential backoff, after 0.2, 0.6, 1.4, 3, 6.2 seconds and so on. Data arrives with the
+     * first retransmission after the fault is closed, so recovery can take as long as the partition lasted. Real
+     * sockets resume within 200 ms. A pending connect on a real socket succeeds with the kernel's next attempt, after
+     * 1, 3, 7 seconds and so on (on Windows it is refused).
+     *
+     * <p>A connection times out on the sending side after 924.6 seconds without an acknowledgement. An idle connection
+     * detects nothing unless it uses keep-alive, as Redis does for accepted connections ({@code tcp-keepalive}). Resets
+     * are dropped too: the peer detects them when it next writes.
      */
     BLACKHOLE(LinkCut.BLACKHOLE),
-    /** Streams are reset at once, and connecting is refused. */
+    /** Open connections are reset immediately, and new ones are refused. */
     RESET(LinkCut.RESET);
 
     private final LinkCut inner;

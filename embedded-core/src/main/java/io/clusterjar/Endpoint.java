@@ -1,14 +1,14 @@
 package io.clusterjar;
 
 /**
- * What the network connects and faults can separate: a {@link ServerNode} or a {@link ClientView}.
+ * A network endpoint that faults can target: a {@link ServerNode} or a {@link ClientView}.
  *
  * @since 0.1.0
  */
 public sealed interface Endpoint permits ServerNode, ClientView {
-    /** Its name, unique within its deployment. */
+    /** Returns the name, which is unique within the deployment. */
     String name();
 
-    /** The deployment that it belongs to. */
+    /** Returns the deployment that this endpoint belongs to. */
     RedisDeployment deployment();
 }

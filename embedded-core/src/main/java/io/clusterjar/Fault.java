@@ -1,19 +1,24 @@
 package io.clusterjar;
 
 /**
- * Something that a test broke. It is in force on every link or node concerned when the call that made it returns;
- * closing it heals just this fault and leaves all others as they are. Closing twice is fine.
+ * An injected fault. It is active on all affected links and nodes when the injecting call returns.
+ *
+ * <pre>{@code
+ * try (Fault partition = cluster.network().isolate(master)) {
+ *     cluster.await().fastForward().masterOf("cart:42").isNot(master);
+ * }
+ * }</pre>
  *
  * @since 0.1.0
  */
 public interface Fault extends AutoCloseable {
-    /** Heals it. */
+    /** Heals this fault and leaves other faults active. Closing it again has no effect. */
     @Override
     void close();
 
-    /** Whether it is still in force. */
+    /** Returns whether the fault is still active. */
     boolean isActive();
 
-    /** What it does and to whom, in one line, as it stands in messages. */
+    /** Returns a one-line description of the fault and its targets. */
     String description();
 }

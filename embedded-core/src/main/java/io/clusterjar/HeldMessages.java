@@ -4,8 +4,8 @@ import io.clusterjar.launch.Launcher;
 import io.clusterjar.net.virtual.MessageFilter;
 
 /**
- * Bus messages that are held back. Closing it lets what is held go on, and everything after it; other faults that concern
- * them still do.
+ * A fault that holds back cluster bus messages. Closing it delivers the held messages and stops holding new ones. Other
+ * faults still apply to the delivered messages.
  *
  * @since 0.1.0
  */
@@ -23,17 +23,17 @@ public final class HeldMessages implements MessageFault {
         return filter.matched();
     }
 
-    /** How many are held now. */
+    /** Returns the number of messages that are currently held. */
     public int held() {
         return filter.held();
     }
 
-    /** Delivers what is held, and goes on holding what comes. Nothing to do once it is closed. */
+    /** Delivers the held messages and keeps holding new ones. Has no effect after {@link #close()}. */
     public void release() {
         launcher.ifOpen(filter::release);
     }
 
-    /** Loses what is held, and goes on holding what comes. Nothing to do once it is closed. */
+    /** Discards the held messages and keeps holding new ones. Has no effect after {@link #close()}. */
     public void discard() {
         launcher.ifOpen(filter::drop);
     }

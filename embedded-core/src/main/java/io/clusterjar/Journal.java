@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What clients asked the nodes, and what these answered, from {@link RedisDeployment#journal()}.
+ * A record of client requests and their replies, created by {@link RedisDeployment#journal()}.
  *
  * <pre>{@code
  * try (Journal journal = cluster.journal()) {
@@ -20,12 +20,11 @@ import java.util.stream.Stream;
  * }
  * }</pre>
  *
- * <p>With AssertJ there is {@code io.clusterjar.assertj.ClusterAssertions.assertThat(journal)}, whose messages tell what
- * was received instead.
+ * <p>For AssertJ, use {@code io.clusterjar.assertj.ClusterAssertions.assertThat(journal)}.
  *
- * <p>A request is written down when it has its reply; those that have none yet tells {@link #waiting}, and both
- * {@link #received}. Those of replicas, and what tests ask by {@link ClusterNode#execute}, are nobody's here. The last
- * 65,536 are kept, or fewer when they take 32 MB. Any thread may use it, also when it is closed.
+ * <p>A request is recorded when its reply is ready. {@link #waiting} returns pending requests, and {@link #received}
+ * returns both pending and completed ones. Requests from replicas and {@link ClusterNode#execute} are not recorded. The
+ * journal keeps the last 65,536 entries, up to 32 MB. It is thread-safe and remains readable after it is closed.
  *
  * @since 0.1.0
  */
@@ -34,10 +33,10 @@ public final class Journal implements AutoCloseable {
     private final ExchangeLog log;
     private final boolean standing;
     private volatile boolean closed;
-    /** What had no reply yet when this began, or was cleared: that was asked before. */
+    /** Requests that were already pending when the journal was started or cleared. */
     private volatile Set<Earlier> earlier = Set.of();
 
-    /** By what a request is known again that waits. */
+    /** The identity of a pending request. */
     private record Earlier(String node, long connection, long atNs) {
         static Earlier of(JournalEntry waiting) {
             Exchange exchange = waiting.exchange();
@@ -45,14 +44,14 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /** A journal that begins now; a standing one ends with its deployment. */
+    /** Starts recording. A standing journal cannot be closed and ends with its deployment. */
     Journal(RedisDeployment deployment, boolean standing) {
         this.deployment = deployment;
         this.standing = standing;
         this.log = new ExchangeLog();
         Behind.atSafepoint(deployment.launcher(), () -> {
             deployment.launcher().requests().begin(log, this);
-            if (!standing) { // one that stands begins before there are clients
+            if (!standing) { // a standing journal starts before any client connects
                 noteEarlier();
             }
         });
@@ -62,20 +61,20 @@ public final class Journal implements AutoCloseable {
         earlier = waiting().stream().map(Earlier::of).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** What clients asked, oldest first. */
+    /** Returns the completed client requests, oldest first. */
     public List<JournalEntry> requests() {
         return requests(RequestPattern.anyRequest());
     }
 
     /**
-     * What clients asked that matches, oldest first. {@link RequestPattern#nth} and {@link RequestPattern#first} choose
-     * among those that match. Patterns look at what is kept of a request, as {@link JournalEntry#words} says it.
+     * Returns the completed client requests that match, oldest first. {@link RequestPattern#nth} and
+     * {@link RequestPattern#first} select among the matches. Patterns see the truncated {@link JournalEntry#arguments}.
      */
     public List<JournalEntry> requests(RequestPattern pattern) {
         return found(pattern, true);
     }
 
-    /** What transactions and scripts ran that matches, oldest first. */
+    /** Returns the matching commands that transactions and scripts ran, oldest first. */
     public List<JournalEntry> calls(RequestPattern pattern) {
         return found(pattern, false);
     }
@@ -97,15 +96,14 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * What clients asked that matches, whether it has its reply or still waits for it, in the order in which it came: a
-     * {@code BLPOP} that nobody has answered was asked, too. Without those that waited already when this journal began, or
-     * was cleared.
+     * Returns the matching client requests, completed or pending, in order of arrival. Requests that were already
+     * pending when the journal was started or cleared are excluded.
      */
     public List<JournalEntry> received(RequestPattern pattern) {
         Objects.requireNonNull(pattern, "pattern");
         pattern.requireIn(deployment);
         List<JournalEntry> all = new ArrayList<>();
-        // At one moment, so that none is missed or told twice.
+        // Read both lists at one safepoint, so that no request is missed or duplicated.
         boolean live = deployment.launcher().ifOpen(() -> {
             all.addAll(answered(true));
             all.addAll(waiting());
@@ -119,8 +117,8 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * All that the nodes ran or refused, oldest first: the requests of clients, and before each {@code EXEC} and each
-     * call of a script what it ran; {@link JournalEntry#source} tells them apart.
+     * Returns all entries, oldest first. The commands that a transaction or script ran precede its own entry.
+     * {@link JournalEntry#source} distinguishes them from client requests.
      */
     public List<JournalEntry> entries() {
         return log.all().stream()
@@ -129,8 +127,8 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * The requests that have no reply yet, by node, such as a {@code BLPOP} that waits, and will wait for ever if nobody
-     * pushes; {@link JournalEntry#took} tells for how long. None when the journal is closed.
+     * Returns the requests that have no reply yet, such as a blocked {@code BLPOP}, ordered by node.
+     * {@link JournalEntry#took} returns the time waited so far. The list is empty once the journal is closed.
      */
     public List<JournalEntry> waiting() {
         List<JournalEntry> found = new ArrayList<>();
@@ -148,7 +146,7 @@ public final class Journal implements AutoCloseable {
         return found;
     }
 
-    /** The last entries, so many at most, and those that wait, a line each. */
+    /** Formats the last {@code count} entries and the pending requests, one per line. */
     List<String> lastLines(int count) {
         List<JournalEntry> all = entries();
         return Stream.concat(all.subList(Math.max(0, all.size() - count), all.size()).stream(), waiting().stream())
@@ -156,9 +154,7 @@ public final class Journal implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * Returns the number of entries that were dropped because the journal was full.
-     */
+    /** Returns the number of entries that were dropped because the journal was full. */
     public long droppedCount() {
         return log.forgotten();
     }
@@ -173,32 +169,36 @@ public final class Journal implements AutoCloseable {
         return droppedCount();
     }
 
-    /** Whose nodes it tells of. */
+    /** Returns the deployment whose requests are recorded. */
     public RedisDeployment deployment() {
         return deployment;
     }
 
-    /** Forgets what was asked so far. */
+    /** Removes all entries. */
     public void clear() {
         noteEarlier();
         log.clear();
     }
 
-    /** Has each request from now on in the {@link Timeline}, too. */
+    /**
+     * Adds every subsequent request to the {@link Timeline} as well.
+     *
+     * @return this journal
+     */
     public Journal showInTimeline() {
         deployment.checkOpen();
         log.listener(this::show);
         return this;
     }
 
-    /** Not the deployment's own: so the journal is not forgotten while it is shown, though nobody may hold it. */
+    /** An instance method, so that the listener keeps this journal from being garbage-collected. */
     private void show(Exchange exchange) {
         deployment.launcher().requests().show(exchange);
     }
 
     /**
-     * Ends it; what it has stays readable. One of a deployment that was started with a journal goes on. Closing twice is
-     * fine.
+     * Stops recording; the entries remain readable. Has no effect if the journal is already closed or was enabled on
+     * the builder.
      */
     @Override
     public void close() {
@@ -208,7 +208,7 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /** All entries, a line each. */
+    /** Returns all entries, one per line. */
     @Override
     public String toString() {
         return entries().stream().map(entry -> entry + "\n").collect(Collectors.joining());

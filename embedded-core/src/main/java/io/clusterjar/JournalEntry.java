@@ -2,6 +2,7 @@ package io.clusterjar;
 
 import io.clusterjar.requests.Exchange;
 import io.clusterjar.requests.ReplyText;
+import io.clusterjar.time.Durations;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,14 +17,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to a node, and its reply, as a {@link Journal} has them. {@code toString} tells it in one line:
+ * A request and its reply in a {@link Journal}. {@code toString()} returns one line, such as
  * {@code 12:00:01.204 jedis#7 > node-1: GET cart:42 -> "book"}.
  *
  * @since 0.1.0
  */
 public final class JournalEntry {
     private static final String CLIENT = "client:";
-    /** Where clients stand that have no view of their own. */
+    /** The endpoint of clients without a view. */
     private static final String UNPLACED = "clients";
 
     private static final int MAX_SHOWN_CHARS = 160;
@@ -48,41 +49,37 @@ public final class JournalEntry {
         return exchange;
     }
 
-    // ---- who asked whom
-
-    /** Who was asked; it may have left meanwhile. */
+    /** Returns the node that received the request. It may have been removed since. */
     public ClusterNode node() {
         return deployment.nodeOnceNamed(exchange.node());
     }
 
-    /** Whether the node was a replica then. */
+    /** Returns whether the node was a replica at the time of the request. */
     public boolean isServedByReplica() {
         return exchange.byReplica();
     }
 
-    /** Who asked. */
+    /** Returns whether a client, a transaction or a script issued the command. */
     public RequestSource source() {
         return RequestSource.values()[exchange.source().ordinal()];
     }
 
-    /** What the client calls itself, by {@code CLIENT SETNAME} or {@code HELLO}; empty when it has no name. */
+    /** Returns the name set by {@code CLIENT SETNAME} or {@code HELLO}, or an empty string. */
     public String clientName() {
         return exchange.clientName();
     }
 
-    /** What the client says that it is made with, by {@code CLIENT SETINFO}; empty when it does not say. */
+    /** Returns the client library set by {@code CLIENT SETINFO}, or an empty string. */
     public String library() {
         return exchange.library();
     }
 
-    /** The number of the client's connection at its node: {@code CLIENT ID}. */
+    /** Returns the {@code CLIENT ID} of the connection. */
     public long connectionId() {
         return exchange.connection();
     }
 
-    // ---- what was asked
-
-    /** The command in capitals, with its subcommand if it has one: {@code GET}, {@code CONFIG GET}. */
+    /** Returns the upper-case command name with any subcommand, such as {@code GET} or {@code CONFIG GET}. */
     public String command() {
         return exchange.command().toUpperCase(Locale.ROOT).replace('|', ' ');
     }
@@ -105,7 +102,7 @@ public final class JournalEntry {
         return arguments();
     }
 
-    /** The keys of the request, as far as {@link #words} would keep them. */
+    /** Returns the keys of the request, with the same limits as {@link #arguments}. */
     public List<String> keys() {
         return texts(exchange.keys());
     }
@@ -116,54 +113,52 @@ public final class JournalEntry {
                 .toList();
     }
 
-    /** The slot of its first key; empty when it has none, and in a standalone deployment. */
+    /** Returns the slot of the first key, or empty if there is no key or the deployment is not a cluster. */
     public OptionalInt slot() {
         return exchange.slot() < 0 || !(deployment instanceof EmbeddedCluster)
                 ? OptionalInt.empty()
                 : OptionalInt.of(exchange.slot());
     }
 
-    /** Whether its command only reads keys. */
+    /** Returns whether the command only reads keys. */
     public boolean isRead() {
         return exchange.reads();
     }
 
-    /** Whether its command may change keys. */
+    /** Returns whether the command may modify keys. */
     public boolean isWrite() {
         return exchange.writes();
     }
 
-    // ---- what became of it
-
-    /** Whether it had no reply yet when {@link Journal#waiting} was asked. */
+    /** Returns whether the request was pending when this entry was obtained. */
     public boolean isWaiting() {
         return waits;
     }
 
-    /** What kind of reply it got. */
+    /** Returns the RESP type of the reply. */
     public ReplyKind replyKind() {
         return ReplyKind.of(exchange.reply());
     }
 
     /**
-     * The reply for people, cut where it is long: {@code OK}, {@code "book"}, {@code ["a", nil]}. As the node wrote it,
-     * whether it arrived or not.
+     * Returns the reply as readable text, truncated if long: {@code OK}, {@code "book"}, {@code ["a", nil]}. The client
+     * has not necessarily received it.
      */
     public String reply() {
         return ReplyText.of(exchange.reply());
     }
 
-    /** Whether the reply is an error, redirects among them. */
+    /** Returns whether the reply is an error, including a redirect. */
     public boolean isError() {
         return replyKind() == ReplyKind.ERROR;
     }
 
-    /** Whether the client was sent to another node, by {@code MOVED} or {@code ASK}. */
+    /** Returns whether the reply is {@code MOVED} or {@code ASK}. */
     public boolean isRedirect() {
         return isError() && (reply().startsWith("MOVED ") || reply().startsWith("ASK "));
     }
 
-    /** The node that the client was sent to, if it was and that is one of the deployment. */
+    /** Returns the target of the redirect, or empty if there is none or it is outside the deployment. */
     public Optional<ClusterNode> redirectedTo() {
         if (!isRedirect()) {
             return Optional.empty();
@@ -175,31 +170,29 @@ public final class JournalEntry {
                 .findFirst();
     }
 
-    // ---- when
-
-    /** When it came, by the deployment's clock. */
+    /** Returns the cluster time at which the request arrived. */
     public Instant time() {
         return Instant.ofEpochMilli(deployment.launcher().requests().wallMs(exchange));
     }
 
     /**
-     * How long it was with the node until its reply was ready, or has waited for it, in cluster time; in virtual time
-     * mostly zero.
+     * Returns the cluster time from arrival to reply, or the time waited so far if the request is pending. In virtual
+     * time this is usually zero.
      */
     public Duration took() {
         return Duration.ofNanos(exchange.tookNs());
     }
 
-    /** Whether the other is of the same request, which has its reply for both or for neither. */
+    /** Returns whether both entries describe the same request and are both pending or both completed. */
     @Override
-    @SuppressWarnings("ReferenceEquality") // two exchanges may be alike in all that is known of them
+    @SuppressWarnings("ReferenceEquality") // distinct exchanges can have equal fields
     public boolean equals(@Nullable Object other) {
         return other instanceof JournalEntry that
                 && waits == that.waits
                 && (exchange == that.exchange || waits && deployment == that.deployment && isOfSameRequest(that));
     }
 
-    /** Of those that wait, a connection has one. */
+    /** A connection has at most one pending request. */
     private boolean isOfSameRequest(JournalEntry that) {
         return exchange.connection() == that.exchange.connection()
                 && exchange.atNs() == that.exchange.atNs()
@@ -222,10 +215,10 @@ public final class JournalEntry {
         String asked = texts(exchange.words()).stream().collect(Collectors.joining(" "));
         String shown = asked.length() <= MAX_SHOWN_CHARS ? asked : asked.substring(0, MAX_SHOWN_CHARS) + "...";
         return TIME_OF_DAY.format(time()) + " " + client() + " > " + exchange.node() + ": " + within + shown + " -> "
-                + (waits ? "waits for " + took().toMillis() + " ms" : reply());
+                + (waits ? "pending for " + Durations.formatMs(took().toMillis()) : reply());
     }
 
-    /** Its own name, else where it stands, else what it is made with. */
+    /** Labels the client by its name, else its view, else its library. */
     private String client() {
         String place = exchange.place().startsWith(CLIENT) ? exchange.place().substring(CLIENT.length()) : "";
         boolean placed = !place.isEmpty() && !place.equals(UNPLACED);

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 
-/** The clock of the node that lives at a place of the deployment; what was done to it stays through restarts. */
+/** The clock of one node. Skew and drift persist across restarts. */
 final class MemberClock implements NodeClock {
     private static final double MAX_RATE = 100;
 
@@ -50,7 +50,7 @@ final class MemberClock implements NodeClock {
         deployment.checkOpen();
         deployment.requireOurs("drift(..)");
         if (!(rate > 0 && rate <= MAX_RATE)) {
-            throw new IllegalArgumentException("rate=" + rate + " is not more than 0 and at most " + MAX_RATE);
+            throw new IllegalArgumentException("rate=" + rate + " must be greater than 0 and at most " + MAX_RATE);
         }
         Machines machines = deployment.launcher().machines();
         NodeFaults faults = deployment.nodeFaults();

@@ -1,11 +1,11 @@
 package io.clusterjar;
 
 /**
- * Bus messages that are held, dropped or doubled. Closing it lets everything after it pass.
+ * A fault that holds, drops or duplicates cluster bus messages until it is closed.
  *
  * @since 0.1.0
  */
 public sealed interface MessageFault extends Fault permits HeldMessages, AlteredMessages {
-    /** How many messages it has met so far. */
+    /** Returns the number of messages that have matched so far. */
     long matched();
 }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Whole messages of the cluster bus, by type, sender and receiver.
+ * A selection of cluster bus messages by type, sender and receiver. Immutable.
  *
  * <pre>{@code
  * try (HeldMessages votes = network.messages(FAILOVER_AUTH_ACK).to(replica).hold()) {
@@ -59,31 +59,31 @@ public final class Messages {
         this.to = to;
     }
 
-    /** Only those that these nodes send. */
+    /** Returns a copy that selects only messages from these nodes. */
     public Messages from(ClusterNode... senders) {
         Objects.requireNonNull(senders, "senders");
         List<String> names = network.names("senders", Arrays.asList(senders));
         return new Messages(network, launcher, fabric, types, Endpoints.of(names), to);
     }
 
-    /** Only those that are sent to these nodes. */
+    /** Returns a copy that selects only messages to these nodes. */
     public Messages to(ClusterNode... receivers) {
         Objects.requireNonNull(receivers, "receivers");
         List<String> names = network.names("receivers", Arrays.asList(receivers));
         return new Messages(network, launcher, fabric, types, from, Endpoints.of(names));
     }
 
-    /** They are kept until released. */
+    /** Holds the selected messages back until they are released. */
     public HeldMessages hold() {
         return new HeldMessages(launcher, filter(MessageFilter.Action.HOLD, "hold"));
     }
 
-    /** They are lost. */
+    /** Drops the selected messages. */
     public MessageFault drop() {
         return new AlteredMessages(launcher, filter(MessageFilter.Action.DROP, "drop"));
     }
 
-    /** They arrive twice. */
+    /** Delivers each selected message twice. */
     public MessageFault duplicate() {
         return new AlteredMessages(launcher, filter(MessageFilter.Action.DUPLICATE, "duplicate"));
     }

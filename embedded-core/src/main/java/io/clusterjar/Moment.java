@@ -1,20 +1,21 @@
 package io.clusterjar;
 
 /**
- * A moment in the life of a request: when something happens that a test has planned.
+ * The point in the processing of a request at which a request fault is injected.
  *
+ * @see When
  * @since 0.1.0
  */
 public enum Moment {
-    /** The node has read the request; nothing of it is done. */
+    /** The node has read the request but has not executed it. */
     BEFORE_COMMAND,
-    /** The command is done, but no replica has heard of it, and the client has no reply. */
+    /** The command has been executed. Nothing has been sent to the replicas or the client. */
     BEFORE_REPLICATION,
-    /** What the command changed is on its way to the replicas; the client has no reply. */
+    /** The write has been sent to the replicas. The reply has not been sent. */
     BEFORE_REPLY,
-    /** Half of the reply is on its way to the client; the rest never leaves. */
+    /** Half of the reply has been sent. The rest is never sent. */
     WITHIN_REPLY,
-    /** The whole reply is on its way to the client. */
+    /** The whole reply has been sent. */
     AFTER_REPLY;
 
     io.clusterjar.requests.Moment inner() {

@@ -3,7 +3,7 @@ package io.clusterjar;
 import io.clusterjar.launch.Launcher;
 import io.clusterjar.net.virtual.InjectedFault;
 
-/** A fault of the virtual network under the name that the front gave it; it ends with its deployment. */
+/** A fault of the virtual network with its public description. It ends with its deployment. */
 record NamedFault(Launcher launcher, InjectedFault fault, String description) implements Fault {
     @Override
     public void close() {

@@ -22,16 +22,20 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The network of a deployment, and what a test does to it. It carries everything: the clients' connections, the cluster
- * bus, replication.
+ * Injects faults into a deployment's network, which carries client, cluster bus and replication traffic.
  *
- * <p>Faults stack; each heals when it is closed. A fault is in force on every link, also for what is on its way, when
- * the call returns. Any thread may call that is not a node's own.
+ * <pre>{@code
+ * Fault cut = cluster.network().partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION).oneWay());
+ * Fault slow = cluster.network().linksOf(master).latency(Duration.ofMillis(50));
+ * }</pre>
+ *
+ * <p>Faults stack, and closing one heals only that fault. When a call returns, its fault is active on all affected
+ * links, including data in flight. Thread-safe.
  *
  * @since 0.1.0
  */
 public final class Network {
-    /** Linux' own. */
+    /** The upper limit of tcp_retries2 on Linux. */
     private static final int MAX_TCP_RETRIES = 255;
 
     private final RedisDeployment deployment;
@@ -46,30 +50,30 @@ public final class Network {
     }
 
     /**
-     * Cuts a group off from all other nodes and from all clients that do not stand with one of the group ({@link
-     * ClientView#placeWith}): {@link Cut#BLACKHOLE}. Within the group everything works.
+     * Isolates a group with {@link Cut#BLACKHOLE} from all other nodes and from all clients that are not
+     * {@linkplain ClientView#placeWith placed with} a member. Traffic within the group is unaffected.
      *
-     * @param group one node or view, or several
+     * @param group one or more nodes or client views
      */
     public Fault isolate(Endpoint... group) {
         Objects.requireNonNull(group, "group");
         return isolate(Arrays.asList(group));
     }
 
-    /** As {@link #isolate(Endpoint...)}. */
+    /** Isolates a group, like {@link #isolate(Endpoint...)}. */
     public Fault isolate(Collection<? extends Endpoint> group) {
         Objects.requireNonNull(group, "group");
         return isolate(group, Cut.BLACKHOLE);
     }
 
-    /** As {@link #isolate(Endpoint...)}, with the cut of your choice. */
+    /** Isolates one endpoint with the given cut. See {@link #isolate(Endpoint...)}. */
     public Fault isolate(Endpoint one, Cut cut) {
         Objects.requireNonNull(cut, "cut");
         Objects.requireNonNull(one, "one");
         return isolate(List.of(one), cut);
     }
 
-    /** As {@link #isolate(Endpoint...)}, with the cut of your choice. */
+    /** Isolates a group with the given cut. See {@link #isolate(Endpoint...)}. */
     public Fault isolate(Collection<? extends Endpoint> group, Cut cut) {
         Objects.requireNonNull(cut, "cut");
         Objects.requireNonNull(group, "group");
@@ -77,14 +81,14 @@ public final class Network {
         return cut("isolation of", Links.between(Endpoints.of(names), Endpoints.allBut(names)), cut);
     }
 
-    /** Cuts the link between two: {@link Cut#BLACKHOLE}. */
+    /** Partitions two endpoints from each other with {@link Cut#BLACKHOLE}. */
     public Fault partition(Endpoint a, Endpoint b) {
         Objects.requireNonNull(a, "a");
         Objects.requireNonNull(b, "b");
         return partition(a, b, Cut.BLACKHOLE);
     }
 
-    /** Cuts the link between two. */
+    /** Partitions two endpoints from each other. A one-way cut blocks traffic from {@code a} to {@code b}. */
     public Fault partition(Endpoint a, Endpoint b, Cut cut) {
         Objects.requireNonNull(a, "a");
         Objects.requireNonNull(b, "b");
@@ -92,15 +96,17 @@ public final class Network {
         return partition(List.of(a), List.of(b), cut);
     }
 
-    /** As {@link #partition(Collection, Collection, Cut)}: {@link Cut#BLACKHOLE}. */
+    /** Partitions two groups with {@link Cut#BLACKHOLE}. See {@link #partition(Collection, Collection, Cut)}. */
     public Fault partition(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b) {
         Objects.requireNonNull(b, "b");
         return partition(a, b, Cut.BLACKHOLE);
     }
 
     /**
-     * Cuts the links between two sides; within each side, and to whoever is on neither, everything works. Clients
-     * without a view of their own are on neither side.
+     * Partitions two groups from each other. Traffic within a group, and with endpoints in neither group, is
+     * unaffected. Clients without a view are in neither group.
+     *
+     * @throws IllegalArgumentException if a group is empty or the groups overlap
      */
     public Fault partition(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b, Cut cut) {
         Objects.requireNonNull(b, "b");
@@ -120,45 +126,49 @@ public final class Network {
         List<String> right = names("b", b);
         for (String name : left) {
             if (right.contains(name)) {
-                throw new IllegalArgumentException(name + " is on both sides");
+                throw new IllegalArgumentException(name + " is on both sides; the two groups must not overlap");
             }
         }
         return Links.between(Endpoints.of(left), Endpoints.of(right));
     }
 
-    /** The link between two, both ways and all planes, to be made slow, lossy or flaky. */
+    /** Selects the link between two endpoints, in both directions and on all planes. */
     public Link link(Endpoint a, Endpoint b) {
         Objects.requireNonNull(a, "a");
         Objects.requireNonNull(b, "b");
         return links(List.of(a), List.of(b));
     }
 
-    /** The links between two sides, both ways and all planes. */
+    /** Selects the links between two groups, in both directions and on all planes. */
     public Link links(Collection<? extends Endpoint> a, Collection<? extends Endpoint> b) {
         Objects.requireNonNull(b, "b");
         return new Link(deployment.launcher(), network, between(a, b));
     }
 
-    /** All links between these and everybody else. */
+    /** Selects the links between a group and all other endpoints. */
     public Link linksOf(Endpoint... group) {
         Objects.requireNonNull(group, "group");
         return linksOf(Arrays.asList(group));
     }
 
-    /** All links between these and everybody else. */
+    /** Selects the links between a group and all other endpoints. */
     public Link linksOf(Collection<? extends Endpoint> group) {
         Objects.requireNonNull(group, "group");
         List<String> names = names("group", group);
         return new Link(deployment.launcher(), network, Links.between(Endpoints.of(names), Endpoints.allBut(names)));
     }
 
-    /** Every link that there is. */
+    /** Selects all links. */
     public Link allLinks() {
         checkOurs();
         return new Link(deployment.launcher(), network, Links.all());
     }
 
-    /** Whole messages of the cluster bus, to be held, dropped or doubled. */
+    /**
+     * Selects cluster bus messages to hold, drop or duplicate.
+     *
+     * @param types the message types; all types if empty
+     */
     public Messages messages(BusMessageType... types) {
         Objects.requireNonNull(types, "types");
         checkOurs();
@@ -166,18 +176,17 @@ public final class Network {
     }
 
     /**
-     * How often TCP sends bytes again that nobody acknowledges, before the connection has timed out:
-     * {@code net.ipv4.tcp_retries2} of every machine. For connections that are made from now on; a client outside this
-     * JVM follows its own kernel.
+     * Sets the number of TCP retransmissions before a connection times out, like {@code net.ipv4.tcp_retries2}. It
+     * applies to new connections on all nodes and replaces any earlier value. Clients outside this JVM use their own
+     * kernel's setting.
      *
-     * @param retries 0 to 255; Linux' 15, which is so without this call, gives 924.6 s of cluster time, 8 give 102.2
-     *     s, 5 give 12.6 s
-     * @return closing it gives Linux' number again; another call takes its place
+     * @param retries 0 to 255; the default of 15 gives 924.6 seconds of cluster time, 8 gives 102.2, and 5 gives 12.6
+     * @return a fault that restores the default when closed
      */
     public Fault tcpRetries(int retries) {
         checkOurs();
         if (retries < 0 || retries > MAX_TCP_RETRIES) {
-            throw new IllegalArgumentException("retries=" + retries + " is not within 0 to " + MAX_TCP_RETRIES);
+            throw new IllegalArgumentException("retries=" + retries + " must be between 0 and " + MAX_TCP_RETRIES);
         }
         TcpTimes times = TcpTimes.LINUX.withRetries(retries);
         NodeFaults faults = deployment.nodeFaults();
@@ -188,7 +197,7 @@ public final class Network {
                 : faults.begin(NodeFault.Kind.TCP_RETRIES, null, description, () -> network.times(times), heal);
     }
 
-    /** Heals every fault of the network; paused and crashed nodes stay as they are. */
+    /** Heals all network and request faults. Paused and crashed nodes are not affected. */
     public void heal() {
         deployment.checkOpen();
         Behind.run(() -> network.together(() -> {
@@ -197,7 +206,7 @@ public final class Network {
         }));
     }
 
-    /** What is broken now, oldest first, each in one line; nothing after the end. */
+    /** Returns the descriptions of the active network faults, oldest first. Empty once the deployment is closed. */
     public List<String> faults() {
         List<String> all = new ArrayList<>();
         deployment.launcher().ifOpen(() -> {
@@ -216,7 +225,7 @@ public final class Network {
                 || network.isCutForGood(new LinkId(node, client, StreamPlane.CLIENT));
     }
 
-    /** Clients of servers that are not the deployment's do not come through it. */
+    /** Rejects external servers, whose traffic does not pass through this network. */
     private void checkOurs() {
         deployment.checkOpen();
         deployment.requireOwn("a fault of the network");
@@ -228,20 +237,20 @@ public final class Network {
         }
     }
 
-    /** The names of endpoints, all of this deployment. */
+    /** Returns the names of the endpoints, which must belong to this deployment. */
     List<String> names(String parameter, Collection<? extends Endpoint> endpoints) {
         checkOurs();
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException(parameter + "=[] names nobody");
+            throw new IllegalArgumentException(parameter + "=[] must name at least one endpoint");
         }
         if (endpoints.stream().anyMatch(Objects::isNull)) {
-            throw new IllegalArgumentException(parameter + "=" + endpoints + " names null");
+            throw new IllegalArgumentException(parameter + "=" + endpoints + " must not contain null");
         }
         return endpoints.stream().map(deployment::endpointName).toList();
     }
 
     /**
-     * Links that can be made worse than they are; which of them is said first, as they become so at once. Immutable.
+     * An immutable selection of links to degrade. Restrict it with {@link #oneWay} or {@link #on}, then inject a fault.
      */
     public static final class Link {
         private final Launcher launcher;
@@ -254,12 +263,12 @@ public final class Network {
             this.links = links;
         }
 
-        /** Only in the direction from the first to the second. */
+        /** Returns a copy that selects only the direction from the first side to the second. */
         public Link oneWay() {
             return new Link(launcher, network, links.oneWay());
         }
 
-        /** Only on these planes. */
+        /** Returns a copy that selects only the given traffic types. */
         public Link on(Plane first, Plane... others) {
             Objects.requireNonNull(first, "first");
             Objects.requireNonNull(others, "others");
@@ -284,13 +293,13 @@ public final class Network {
             return on(planes[0], planes);
         }
 
-        /** Everything takes {@code latency} of cluster time longer. */
+        /** Delays all traffic by {@code latency} of cluster time. */
         public Fault latency(Duration latency) {
             Objects.requireNonNull(latency, "latency");
             return latency(latency, Duration.ZERO);
         }
 
-        /** Everything takes {@code latency} longer, and by chance up to {@code jitter} more; order is kept. */
+        /** Delays all traffic by {@code latency} plus a random time of up to {@code jitter}. Order is preserved. */
         public Fault latency(Duration latency, Duration jitter) {
             Objects.requireNonNull(jitter, "jitter");
             Objects.requireNonNull(latency, "latency");
@@ -298,8 +307,8 @@ public final class Network {
         }
 
         /**
-         * Each segment is lost with this probability, at most six times in a row; as TCP sends it again, it and what
-         * follows come later. To lose everything, cut the link.
+         * Drops TCP segments at random, each at most six times in a row. TCP retransmits them, so loss appears as
+         * delay. To drop all traffic, use a partition.
          *
          * @param probability 0 to 1
          */
@@ -308,22 +317,22 @@ public final class Network {
         }
 
         /**
-         * At most so many bytes a second of cluster time pass.
+         * Limits the bandwidth.
          *
-         * @param bytesPerSecond 1 or more
+         * @param bytesPerSecond bytes per second of cluster time, at least 1
          */
         public Fault bandwidth(long bytesPerSecond) {
             return apply(Rules.bandwidth(bytesPerSecond), "bandwidth " + bytesPerSecond + " B/s");
         }
 
-        /** Works for {@code up}, is a black hole for {@code down}, and so on; begins up. */
+        /** Alternates between passing traffic for {@code up} and dropping it for {@code down}, starting with up. */
         public Fault flaky(Duration up, Duration down) {
             Objects.requireNonNull(down, "down");
             Objects.requireNonNull(up, "up");
             return apply(Rules.flaky(up, down), "flaky up " + up + " down " + down);
         }
 
-        /** Resets all streams that are open on it now; new ones can be opened. */
+        /** Resets the connections that are currently open. New connections are unaffected. */
         public void reset() {
             Behind.atSafepoint(launcher, () -> {
                 network.reset(links);

@@ -4,35 +4,35 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The clock of one node: the cluster's, made wrong on purpose.
+ * The clock of one node, which can be skewed or made to drift relative to the {@link ClusterClock}. Thread-safe.
  *
  * @since 0.1.0
  */
 public interface NodeClock {
-    /** Wall time as the node believes it to be. */
+    /** Returns the node's wall-clock time. */
     Instant now();
 
     /**
-     * Lets the node's wall clock differ from the cluster's, as after a bad NTP step. What the node measures with its
-     * monotonic clock (timers) is not touched.
+     * Offsets the node's wall clock from the cluster clock, replacing any earlier skew. The node's monotonic clock and
+     * timers are unaffected.
      *
-     * @param difference positive when the node is ahead, fifty years at most either way; zero makes it right
-     * @return closing it makes the clock right; another difference takes its place
+     * @param difference positive to set the node ahead, zero to remove the skew; at most 50 years in either direction
+     * @return a fault that removes the skew when closed
      */
     Fault skew(Duration difference);
 
-    /** How far the node's wall clock is ahead of the cluster's, drift aside; negative when it is behind. */
+    /** Returns the current skew, excluding drift. It is negative if the node is behind. */
     Duration skew();
 
     /**
-     * Lets the node's clocks run at another rate than the cluster's.
+     * Sets the rate of the node's clocks relative to the cluster clock, replacing any earlier rate. The accumulated
+     * offset remains, even across restarts, until {@link RedisDeployment#reset}.
      *
-     * @param rate 1 is right; 1.001 gains a millisecond a second; more than 0, at most 100
-     * @return closing it makes the rate right, while what was gained or lost stays, through restarts as well, until
-     *     {@link RedisDeployment#reset}; another rate takes its place
+     * @param rate greater than 0 and at most 100; 1.001 gains one millisecond per second
+     * @return a fault that restores the rate to 1 when closed
      */
     Fault drift(double rate);
 
-    /** At what rate the node's clocks run; 1 is right. */
+    /** Returns the rate of the node's clocks, which is 1 without drift. */
     double drift();
 }

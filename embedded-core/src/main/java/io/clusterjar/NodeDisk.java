@@ -4,12 +4,13 @@ import io.clusterjar.launch.Launcher;
 import io.clusterjar.launch.Machines;
 import io.clusterjar.launch.Member;
 import io.clusterjar.time.TimeLimits;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.Objects;
 
 /**
- * A node's disk, and what a test does to it. A fault stays through crashes and restarts of the node until it is closed;
- * {@link RedisDeployment#healAll} closes it as well. Of each kind one is in force: another one takes its place.
+ * Injects faults into a node's disk. A fault persists across crashes and restarts until it is closed or
+ * {@link RedisDeployment#healAll} is called. A new fault replaces an active one of the same kind. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -25,27 +26,27 @@ public final class NodeDisk {
     }
 
     /**
-     * Every fsync fails. As in Redis a node that cannot make its {@code nodes.conf} last, before a vote for one, stops
-     * at once.
+     * Makes every fsync fail. As in Redis, a node exits if it cannot sync {@code nodes.conf}, for example before it
+     * votes.
      */
     public Fault failFsync() {
         return fault(NodeFault.Kind.FSYNC, "failing fsync", (machines, on) -> machines.failFsync(member, on));
     }
 
-    /** Nothing more can be written: no space is left. A node that cannot write its {@code nodes.conf} stops at once. */
+    /** Makes every write fail for lack of space. A node exits if it cannot write {@code nodes.conf}. */
     public Fault full() {
         return fault(NodeFault.Kind.FULL_DISK, "full disk", (machines, on) -> machines.fillDisk(member, on));
     }
 
     /**
-     * Every fsync takes {@code duration} of cluster time, in which the node stands still.
+     * Makes every fsync take {@code duration} of cluster time. The node is blocked while it waits for one.
      *
-     * @param duration 1 ms or more
+     * @param duration at least 1 ms
      */
     public Fault slow(Duration duration) {
         Objects.requireNonNull(duration, "duration");
         if (TimeLimits.check("duration", duration).toMillis() < 1) {
-            throw new IllegalArgumentException("duration=" + duration + " is not 1 ms or more");
+            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be at least 1ms");
         }
         return fault(
                 NodeFault.Kind.SLOW_DISK,

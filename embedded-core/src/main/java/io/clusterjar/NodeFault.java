@@ -3,9 +3,8 @@ package io.clusterjar;
 import io.clusterjar.launch.Member;
 import org.jspecify.annotations.Nullable;
 
-/** A fault of a node, a disk, a clock or a kernel, as {@link NodeFaults} keeps it. */
+/** A process, disk, clock or kernel fault, registered in {@link NodeFaults}. */
 final class NodeFault implements Fault {
-    /** What is broken. */
     enum Kind {
         PAUSE,
         CRASH,
@@ -26,7 +25,7 @@ final class NodeFault implements Fault {
     private final Runnable heal;
     private volatile boolean active;
 
-    /** Not in force yet. A fault of no single node is the whole deployment's. */
+    /** Creates an inactive fault. A null node means the whole deployment. */
     NodeFault(NodeFaults keeper, Kind kind, @Nullable ServerNode node, String description, Runnable heal) {
         this.keeper = keeper;
         this.kind = kind;
@@ -35,12 +34,12 @@ final class NodeFault implements Fault {
         this.heal = heal;
     }
 
-    /** At a safepoint. */
+    /** Must be called at a safepoint. */
     void active(boolean isActive) {
         active = isActive;
     }
 
-    /** Makes right what it made wrong. At a safepoint. */
+    /** Reverts the fault. Must be called at a safepoint. */
     void heal() {
         heal.run();
     }
@@ -54,19 +53,19 @@ final class NodeFault implements Fault {
         return node;
     }
 
-    /** Whether it is of the life of a node's process. */
+    /** Returns whether this is a pause or a crash. */
     boolean isOfALife() {
         return kind == Kind.PAUSE || kind == Kind.CRASH;
     }
 
-    /** A fault of a life is over with that life, whatever ended it: a node can end by itself while it is paused. */
+    /** Also checks the node's state, because a node can exit on its own while it is paused. */
     @Override
     public boolean isActive() {
         return active
                 && !keeper.isClosed()
                 && (node == null
                         || switch (kind) {
-                            case PAUSE -> node.member().state() == Member.State.PAUSED; // and not asleep only
+                            case PAUSE -> node.member().state() == Member.State.PAUSED; // excludes DEBUG SLEEP
                             case CRASH -> node.state() == NodeState.DOWN;
                             default -> true;
                         });

@@ -6,13 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The faults of a deployment that are not its network's: of nodes' lives, disks, clocks and kernels. Of each kind and
- * node one is in force at most; a new one takes the place of the former, which is over. Changed at safepoints, which
- * are the only lock; read by any thread.
+ * The registry of a deployment's process, disk, clock and kernel faults. A new fault replaces the one with the same
+ * kind and node. Modified only at safepoints; readable from any thread.
  */
 final class NodeFaults {
     private final Launcher launcher;
-    /** All that were begun and are not over, also while they have nothing to show for, as a pause of a node that died. */
+    /** Faults that have not been ended. Some may be inactive, such as the pause of a node that has exited. */
     private volatile List<NodeFault> inForce = List.of();
 
     NodeFaults(Launcher launcher) {
@@ -20,11 +19,11 @@ final class NodeFaults {
     }
 
     /**
-     * Breaks something.
+     * Injects and registers a fault.
      *
-     * @param node whose; null when it is the whole deployment's
-     * @param act breaks it; when it throws, nothing has changed
-     * @param heal makes it right again
+     * @param node the target, or null for the whole deployment
+     * @param act injects the fault; must change nothing if it throws
+     * @param heal reverts the fault
      */
     Fault begin(NodeFault.Kind kind, @Nullable ServerNode node, String description, Runnable act, Runnable heal) {
         NodeFault fault = new NodeFault(this, kind, node, description, heal);
@@ -39,10 +38,7 @@ final class NodeFaults {
         return fault;
     }
 
-    /**
-     * Makes right what may be broken, whoever broke it; a fault that was already over is returned, for those who set
-     * what is right.
-     */
+    /** Heals any fault of this kind and returns an inactive fault, for callers that set the default value. */
     Fault end(NodeFault.Kind kind, @Nullable ServerNode node, String description, Runnable heal) {
         Behind.atSafepoint(launcher, () -> {
             heal.run();
@@ -51,7 +47,7 @@ final class NodeFaults {
         return new NodeFault(this, kind, node, description, heal);
     }
 
-    /** It is healed already, by other means. At a safepoint. */
+    /** Unregisters a fault that was healed by other means. Must be called at a safepoint. */
     void over(NodeFault.Kind kind, @Nullable ServerNode node) {
         List<NodeFault> all = new ArrayList<>(inForce);
         if (all.removeIf(fault -> {
@@ -65,7 +61,7 @@ final class NodeFaults {
         }
     }
 
-    /** Heals one, if it is still in force; a deployment that is closed has nothing left to heal. */
+    /** Heals a fault if it is active and the deployment is open. */
     void heal(NodeFault fault) {
         launcher.ifOpen(() -> {
             if (fault.isActive()) {
@@ -75,7 +71,7 @@ final class NodeFaults {
         });
     }
 
-    /** Heals all but those of nodes' lives, which are the deployment's to end. At a safepoint. */
+    /** Heals all faults except pauses and crashes. Must be called at a safepoint. */
     void healThings() {
         for (NodeFault fault : inForce) {
             if (!fault.isOfALife()) {
@@ -84,7 +80,7 @@ final class NodeFaults {
         }
     }
 
-    /** Heals those of one kind. At a safepoint. */
+    /** Heals all faults of one kind. Must be called at a safepoint. */
     void heal(NodeFault.Kind kind) {
         for (NodeFault fault : inForce) {
             if (fault.isOf(kind, fault.node())) {
@@ -101,7 +97,7 @@ final class NodeFaults {
         }
     }
 
-    /** Those in force, oldest first. */
+    /** Returns the active faults, oldest first. */
     List<NodeFault> all() {
         return inForce.stream().filter(NodeFault::isActive).toList();
     }

@@ -2,9 +2,10 @@ package io.clusterjar;
 
 import io.clusterjar.launch.Launcher;
 import io.clusterjar.time.TimeLimits;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 
-/** Ends, pauses and begins the lives of a deployment's nodes, and knows what of that is a fault in force. */
+/** Starts, stops, pauses and crashes nodes, and registers the corresponding faults. */
 final class NodeLives {
     private final RedisDeployment deployment;
     private final Launcher launcher;
@@ -16,7 +17,7 @@ final class NodeLives {
         this.faults = faults;
     }
 
-    /** Refuses what can be done only to nodes that the deployment has started. */
+    /** Rejects Redis nodes that this deployment did not start. */
     private void requireOwn(ServerNode node, String what) {
         deployment.checkOpen();
         if (node instanceof ClusterNode) {
@@ -37,7 +38,7 @@ final class NodeLives {
     Fault pause(ServerNode node, Duration duration) {
         deployment.checkOpen();
         if (duration.isNegative() || duration.isZero()) {
-            throw new IllegalArgumentException("duration=" + duration + " is not more than zero");
+            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be positive");
         }
         TimeLimits.checkSize("duration", duration);
         Fault[] fault = new Fault[1];
@@ -73,7 +74,7 @@ final class NodeLives {
         String description = (mode == CrashMode.PROCESS ? "crash of " : "loss of power of ") + node.name();
         Runnable restart = () -> begin(node, false);
         if (node.state() == NodeState.DOWN) {
-            return new NodeFault(faults, NodeFault.Kind.CRASH, node, description, restart); // nothing to break
+            return new NodeFault(faults, NodeFault.Kind.CRASH, node, description, restart); // already down
         }
         return faults.begin(
                 NodeFault.Kind.CRASH,
@@ -89,7 +90,7 @@ final class NodeLives {
                 restart);
     }
 
-    /** A test has had it killed by what it planned for a request. On the node's own loop. */
+    /** Registers a crash caused by a request fault. Called on the node's event loop. */
     void killed(ServerNode node) {
         launcher.ifOpen(() -> faults.begin(
                 NodeFault.Kind.CRASH,
@@ -107,7 +108,6 @@ final class NodeLives {
         });
     }
 
-    /** A test wants it to live anew. */
     void startAgain(ServerNode node, boolean withoutData) {
         requireOwn(node, withoutData ? "restartWithoutData()" : "restart()");
         restart(node, withoutData);
@@ -121,13 +121,15 @@ final class NodeLives {
         }
     }
 
-    /** It lives again, but may have much to load: {@link #loadOn} is next. At a safepoint. */
+    /** Starts the node at a safepoint. The caller must then call {@link #loadOn}. */
     void begin(ServerNode node, boolean withoutData) {
         starting(node, () -> launcher.restart(node.member(), withoutData));
         begun(node);
     }
 
-    /** Waits until a node has loaded what it had, while all others go on; not when all is closed. Whether it has. */
+    /**
+     * Waits until the node has loaded its data, while other nodes run. Returns false if the deployment closes first.
+     */
     boolean loadOn(ServerNode node) {
         boolean[] over = new boolean[1];
         boolean open = true;
@@ -140,11 +142,11 @@ final class NodeLives {
         return over[0];
     }
 
-    /** Ends a proxy for good; where all is closed it has ended. */
+    /** Removes a proxy permanently. */
     void dismiss(ProxyNode proxy) {
         launcher.ifOpen(() -> {
             launcher.proxies().dismiss(proxy.member());
-            begun(proxy); // its pause or crash is no fault any more
+            begun(proxy);
             deployment.lookWhoIsThere();
         });
     }
@@ -157,7 +159,7 @@ final class NodeLives {
         }
     }
 
-    /** It runs, whatever ended it before. */
+    /** Unregisters the node's pause and crash faults. */
     void begun(ServerNode node) {
         faults.over(NodeFault.Kind.PAUSE, node);
         faults.over(NodeFault.Kind.CRASH, node);

@@ -1,13 +1,13 @@
 package io.clusterjar;
 
 /**
- * What a node is in its shard.
+ * The replication role of a node.
  *
  * @since 0.1.0
  */
 public enum NodeRole {
-    /** Takes writes and owns slots, if it has any. */
+    /** A node that accepts writes and can own slots. */
     MASTER,
-    /** Follows a master. */
+    /** A node that replicates a master. */
     REPLICA
 }

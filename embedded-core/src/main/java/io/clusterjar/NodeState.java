@@ -1,15 +1,19 @@
 package io.clusterjar;
 
 /**
- * What became of a node's process.
+ * The state of a node's process.
  *
  * @since 0.1.0
  */
 public enum NodeState {
-    /** It runs. */
+    /** The node is running. */
     RUNNING,
-    /** It stands still, as after SIGSTOP or while it sleeps: its sockets accept, nobody answers. */
+    /**
+     * The node is suspended, as by {@code SIGSTOP} or {@code DEBUG SLEEP}. It accepts connections but does not reply.
+     */
     PAUSED,
-    /** It ended: crashed, shut down, or not started yet. Its ports are kept for {@link ClusterNode#restart()}. */
+    /**
+     * The node has crashed, was stopped or has not started. Its ports stay reserved for {@link ClusterNode#restart()}.
+     */
     DOWN
 }

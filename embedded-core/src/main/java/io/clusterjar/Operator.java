@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Lets nodes of a cluster come and go, and shares out its slots, as who operates it does. */
+/** Adds and removes cluster nodes and rebalances slots. */
 final class Operator {
     private final EmbeddedCluster cluster;
     private final Launcher launcher;
@@ -23,14 +23,14 @@ final class Operator {
         this.launcher = cluster.launcher();
     }
 
-    /** One more node; a master when {@code master} is null. */
+    /** Adds a replica of {@code master}, or a new master if it is null. */
     ClusterNode add(@Nullable ClusterNode master) {
         if (cluster.nodes().size() >= EmbeddedClusterBuilder.MAX_NODES) {
             throw new ClusterjarException(
-                    "there are " + EmbeddedClusterBuilder.MAX_NODES + " nodes, and no more can be");
+                    "Cannot add a node: the cluster already has the maximum of " + EmbeddedClusterBuilder.MAX_NODES + " nodes");
         }
         if (master != null) {
-            requireTime("to synchronise a replica");
+            requireTime("synchronise a replica");
         }
         ClusterNode[] added = new ClusterNode[1];
         Behind.atSafepoint(launcher, () -> {
@@ -41,12 +41,12 @@ final class Operator {
                 Member member = launcher.add(master == null ? null : master.member());
                 added[0] = (ClusterNode) cluster.serverOf(member);
             } catch (java.io.UncheckedIOException | LinkAccess.RejectedLinkException e) {
-                throw new StartFailedException("one more node cannot start: " + e.getMessage(), e);
+                throw new StartFailedException("The new node cannot start: " + e.getMessage(), e);
             }
             cluster.lookWhoIsThere();
         });
         if (master != null) {
-            cluster.await().standing(added[0].name() + " is in sync with " + master.name(), () -> isInSync(added[0]));
+            cluster.await().standing(added[0].name() + " to be in sync with " + master.name(), () -> isInSync(added[0]));
             cluster.announce();
         }
         return added[0];
@@ -54,16 +54,16 @@ final class Operator {
 
     private void requireTime(String what) {
         if (cluster.clock().isFrozen()) {
-            throw new ClusterjarException("the clock is frozen, and it takes time " + what);
+            throw new ClusterjarException("Cannot " + what + " while the clock is frozen. Unfreeze it first.");
         }
     }
 
     private static void requireRunningMaster(ClusterNode master) {
         if (!master.isMaster()) {
-            throw new IllegalArgumentException("master=" + master + " is a replica, which nobody can replicate");
+            throw new IllegalArgumentException("master=" + master + " is a replica; pass a master");
         }
         if (!master.isRunning()) {
-            throw new ClusterjarException(master + " is " + master.condition());
+            throw new ClusterjarException("Cannot add a replica: " + master + " is " + master.condition());
         }
     }
 
@@ -71,7 +71,7 @@ final class Operator {
         return replica.master().filter(replica::isLinkedTo).isPresent() && replica.replicationOffset() > 0;
     }
 
-    /** Takes a node out for good. */
+    /** Removes a node permanently. */
     void remove(ClusterNode node) {
         if (!cluster.nodes().contains(node)) {
             return;
@@ -80,10 +80,10 @@ final class Operator {
         List<ClusterNode> staying =
                 cluster.masters().stream().filter(master -> master != node).toList();
         if (staying.isEmpty()) {
-            throw new IllegalArgumentException("node=" + node + " is the last master");
+            throw new IllegalArgumentException("node=" + node + " is the last master and cannot be removed");
         }
         if (!orphans.isEmpty()) {
-            requireTime("to let the replicas of " + node.name() + " follow others");
+            requireTime("reassign the replicas of " + node.name());
         }
         handBack(node);
         if (node.isRunning() && node.isMaster()) {
@@ -104,16 +104,16 @@ final class Operator {
         }
         Behind.atSafepoint(launcher, () -> {
             launcher.remove(node.member());
-            cluster.lives().begun(node); // its pause or crash is no fault any more
+            cluster.lives().begun(node);
             cluster.lookWhoIsThere();
         });
         cluster.heldFor(node).forEach(Resharding::callOff);
-        cluster.await().standing("the replicas of " + node.name() + " are in sync with others", () -> orphans.stream()
+        cluster.await().standing("the replicas of " + node.name() + " to be in sync with their new masters", () -> orphans.stream()
                 .allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
         cluster.announce();
     }
 
-    /** Slots that were on their way to a node, and are not its own yet, are their owners' again with all keys. */
+    /** Cancels unfinished migrations to a node and returns their keys to the slot owners. */
     private void handBack(ClusterNode node) {
         List<Integer> slots = cluster.query(() -> {
             SlotSet all = onTheirWayTo(node);
@@ -137,8 +137,8 @@ final class Operator {
     }
 
     /**
-     * Slots whose owners hand them to a node, also when another has its place and the keys by now. An owner who was
-     * replaced himself has left no word of it: then keys tell, of slots that a test holds.
+     * Returns the slots that are migrating to a node, even if it has since been failed over. A failover of the source
+     * loses the migration state, so held slots are also detected by the location of their keys.
      */
     private SlotSet onTheirWayTo(ClusterNode node) {
         SlotSet held = new SlotSet();
@@ -173,13 +173,13 @@ final class Operator {
                         || !node.isRunning() && !inside.slotsLeftWith(node.id()).isEmpty()));
         if (needed) {
             throw new ClusterjarException(node + " is " + node.condition()
-                    + ", and slots are its own that nobody has taken, or are on their way to it: "
-                    + "restart it, or wait for a fail-over\n"
+                    + " and still owns or imports slots, so it cannot be removed. "
+                    + "Restart it, or wait for a failover.\n"
                     + cluster.describe());
         }
     }
 
-    /** Gives all running masters their shares. */
+    /** Distributes the slots among the running masters by weight. */
     ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> hears) {
         List<ClusterNode> masters = cluster.masters();
         double[] shares = new double[masters.size()];
@@ -188,15 +188,15 @@ final class Operator {
             ClusterNode master = masters.get(i);
             shares[i] = weights.getOrDefault(master, 1.0);
             if (!(shares[i] >= 0) || Double.isInfinite(shares[i])) {
-                throw new IllegalArgumentException("weight=" + shares[i] + " of " + master + " is not 0 or more");
+                throw new IllegalArgumentException("weight=" + shares[i] + " of " + master + " must be finite and at least 0");
             }
             any |= shares[i] > 0;
         }
         weights.keySet().stream().filter(node -> !masters.contains(node)).forEach(node -> {
-            throw new IllegalArgumentException("weights names " + node + ", which is no running master");
+            throw new IllegalArgumentException("weights contains " + node + ", which is not a running master");
         });
         if (!any) {
-            throw new IllegalArgumentException("weights=" + weights + " leaves nobody who takes the slots");
+            throw new IllegalArgumentException("weights=" + weights + " must give at least one master a positive weight");
         }
         return move(masters, SlotShares.balance(slotsOf(masters), shares), hears);
     }

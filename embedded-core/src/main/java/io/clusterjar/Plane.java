@@ -4,16 +4,16 @@ import io.clusterjar.net.StreamPlane;
 import java.util.Set;
 
 /**
- * What a connection is for. Faults are spoken of by plane: "gossip is fine but replication is dead".
+ * A type of network traffic. A fault can be restricted to some planes, for example to replication only.
  *
  * @since 0.1.0
  */
 public enum Plane {
-    /** Clients' commands, and what a node sends as a client of another ({@code MIGRATE}). */
+    /** Client connections, including those that a node opens for {@code MIGRATE}. */
     CLIENT(StreamPlane.CLIENT),
-    /** Packets of the cluster bus between nodes. */
+    /** The cluster bus. */
     BUS(StreamPlane.BUS),
-    /** A replica's link to its master. */
+    /** The replication link between a replica and its master. */
     REPLICATION(StreamPlane.REPLICATION);
 
     private final StreamPlane inner;

@@ -3,7 +3,7 @@ package io.clusterjar;
 import io.clusterjar.launch.Launcher;
 import io.clusterjar.launch.RequestWatch.SetTrap;
 
-/** A fault of single requests; it ends with its deployment. */
+/** An injected request fault. It ends with its deployment. */
 record PlannedFault(Launcher launcher, SetTrap set) implements RequestFault {
     @Override
     public long matched() {

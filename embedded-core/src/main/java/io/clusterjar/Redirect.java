@@ -3,9 +3,9 @@ package io.clusterjar;
 import io.clusterjar.base.LiteralAddress;
 
 /**
- * Where a reply sends a client, as {@code MOVED 42 127.0.0.1:7001} does.
+ * The target of a redirect such as {@code MOVED 42 127.0.0.1:7001}.
  *
- * @param place its last word
+ * @param place the endpoint in the reply
  */
 record Redirect(String place) {
     static Redirect of(String reply) {
@@ -13,8 +13,8 @@ record Redirect(String place) {
     }
 
     /**
-     * Whether a client finds there who is at {@code address}. Nodes may go by host names, or by none, as
-     * {@code cluster-preferred-endpoint-type} wants it: then the port says who is meant, for all are on one loopback.
+     * Returns whether the redirect points to {@code address}. Depending on {@code cluster-preferred-endpoint-type}, the
+     * host can be a name or empty. Then only the port is compared, because all nodes share one loopback address.
      */
     boolean leadsTo(String address) {
         int colon = place.lastIndexOf(':');

@@ -1,25 +1,25 @@
 package io.clusterjar;
 
 /**
- * What a reply is on the wire. Clients that speak RESP2 get lists where others get maps, sets and pushes, and strings
- * for doubles.
+ * The RESP type of a reply. RESP2 clients receive lists instead of maps, sets and pushes, and strings instead of
+ * doubles.
  *
  * @since 0.1.0
  */
 public enum ReplyKind {
-    /** None: the connection ended before, or the client wanted none. */
+    /** No reply: the request is pending, the connection closed first, or the client disabled replies. */
     NONE,
-    /** A status, as {@code OK}. */
+    /** A simple string, such as {@code OK}. */
     STATUS,
     /** An error. */
     ERROR,
-    /** A whole number. */
+    /** An integer. */
     INTEGER,
-    /** A string of bytes. */
+    /** A bulk or verbatim string. */
     STRING,
-    /** Nothing, as for a key that is not there. */
+    /** A null, such as the value of a missing key. */
     NULL,
-    /** A list. */
+    /** An array. */
     LIST,
     /** A map; RESP3. */
     MAP,
@@ -27,9 +27,9 @@ public enum ReplyKind {
     SET,
     /** A double; RESP3. */
     DOUBLE,
-    /** True or false; RESP3. */
+    /** A boolean; RESP3. */
     BOOLEAN,
-    /** A message or the confirmation of a subscription; RESP3. */
+    /** A push, such as a Pub/Sub message or a subscription confirmation; RESP3. */
     PUSH;
 
     static ReplyKind of(byte[] reply) {

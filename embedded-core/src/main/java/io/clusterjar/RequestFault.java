@@ -1,15 +1,15 @@
 package io.clusterjar;
 
 /**
- * What a test has planned for requests, from {@link RedisDeployment#when}. It is in force until it is closed or the
- * network is healed; nodes that it has killed stay down until somebody starts them.
+ * A fault that affects matching requests, created through {@link RedisDeployment#when}. It is active until it is closed
+ * or the network is healed. Closing it does not restart nodes that it has crashed.
  *
  * @since 0.1.0
  */
 public interface RequestFault extends Fault {
-    /** How many requests have matched so far, also those for which nothing was planned. */
+    /** Returns the number of matching requests so far, including those that {@code nth} or {@code first} excluded. */
     long matched();
 
-    /** To how many of them something was done. */
+    /** Returns the number of requests to which the fault was applied. */
     long acted();
 }

@@ -11,8 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which requests of clients are meant: for what a test plans with {@link RedisDeployment#when}, and for what it looks up
- * in a {@link Journal}.
+ * A filter on client requests, for {@link RedisDeployment#when} and {@link Journal} queries.
  *
  * <pre>{@code
  * command("GET").key("cart:*").on(node).nth(3)
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * writes().fromClient("billing")
  * }</pre>
  *
- * <p>Immutable; each method gives another pattern, which means less.
+ * <p>Immutable: each instance method returns a new pattern.
  *
  * @since 0.1.0
  */
@@ -46,14 +45,14 @@ public final class RequestPattern {
         return new RequestPattern(another, nodes, view, first, last);
     }
 
-    // ---- what is asked
-
     /**
-     * Requests for a command, in any case; {@code "CONFIG GET"} means that subcommand, {@code "CONFIG"} all of them. A
-     * command that nodes do not know, as {@code "JSON.GET"} of a module or one of a newer Redis, can be meant as well; then
-     * its second word counts as its key. Any other name is refused where the pattern is used, for it is a slip.
+     * Matches requests by command name, ignoring case. {@code "CONFIG GET"} matches that subcommand, and
+     * {@code "CONFIG"} matches all subcommands.
      *
-     * @param others more commands that are meant as well
+     * <p>Module commands such as {@code "JSON.GET"} and commands of newer Redis versions are accepted; their first
+     * argument counts as the key. Any other unknown name is rejected when the pattern is used.
+     *
+     * @param others further commands to match
      */
     public static RequestPattern command(String name, String... others) {
         Objects.requireNonNull(name, "name");
@@ -62,31 +61,30 @@ public final class RequestPattern {
         names.add(name);
         if (names.contains(null) || names.stream().anyMatch(String::isBlank)) {
             throw new IllegalArgumentException(
-                    "name=" + name + " with others=" + Arrays.toString(others) + " holds what is no command");
+                    "name=" + name + " with others=" + Arrays.toString(others) + " must not contain a null or blank command");
         }
         return ANY.with(RequestFilter.ANY.commands(names));
     }
 
-    /** All requests. */
+    /** Matches all requests. */
     public static RequestPattern anyRequest() {
         return ANY;
     }
 
-    /** Requests that only read keys. */
+    /** Matches commands that only read keys. */
     public static RequestPattern reads() {
         return ANY.with(RequestFilter.ANY.access(RequestFilter.Access.READ));
     }
 
-    /** Requests that may change keys. */
+    /** Matches commands that may modify keys. */
     public static RequestPattern writes() {
         return ANY.with(RequestFilter.ANY.access(RequestFilter.Access.WRITE));
     }
 
     /**
-     * Only those with such a key among theirs.
+     * Restricts the pattern to requests with at least one matching key.
      *
-     * @param pattern as {@code KEYS} takes it: {@code *}, {@code ?}, {@code [a-c]}, and {@code \} before a character
-     *     that means itself
+     * @param pattern a glob as for {@code KEYS}, with {@code *}, {@code ?}, {@code [a-c]} and backslash escapes
      */
     public RequestPattern key(String pattern) {
         Objects.requireNonNull(pattern, "pattern");
@@ -94,62 +92,58 @@ public final class RequestPattern {
     }
 
     /**
-     * Only those with such a word after the command, in any case, as {@code NX}.
+     * Restricts the pattern to requests with a matching argument, such as {@code NX}, ignoring case.
      *
-     * @param word as {@link #key} takes it
+     * @param word a glob, as for {@link #key}
      */
     public RequestPattern with(String word) {
         Objects.requireNonNull(word, "word");
         return with(filter.word(word));
     }
 
-    // ---- by whom, and of whom
-
-    /** Only those that come to these nodes. */
+    /** Restricts the pattern to requests that these nodes receive. */
     public RequestPattern on(ClusterNode... nodes) {
         Objects.requireNonNull(nodes, "nodes");
         List<ClusterNode> all = Arrays.asList(nodes);
         if (all.isEmpty() || all.contains(null)) {
-            throw new IllegalArgumentException("nodes=" + all + " is empty or names null");
+            throw new IllegalArgumentException("nodes=" + all + " must not be empty or contain null");
         }
         Set<String> names = all.stream().map(ClusterNode::name).collect(Collectors.toSet());
         return new RequestPattern(filter.nodes(names), List.copyOf(all), view, first, last);
     }
 
-    /** Only those of the client that stands at {@code view}. */
+    /** Restricts the pattern to requests sent through {@code view}. */
     public RequestPattern from(ClientView view) {
         Objects.requireNonNull(view, "view");
         return new RequestPattern(filter.place(view.endpoint()), nodes, view, first, last);
     }
 
     /**
-     * Only those of clients that call themselves so, by {@code CLIENT SETNAME} or {@code HELLO}.
+     * Restricts the pattern to clients with this name, as set by {@code CLIENT SETNAME} or {@code HELLO}.
      *
      * @param name not empty
      */
     public RequestPattern fromClient(String name) {
         Objects.requireNonNull(name, "name");
         if (name.isEmpty()) {
-            throw new IllegalArgumentException("name= is empty, and no client's");
+            throw new IllegalArgumentException("name= must not be empty");
         }
         return with(filter.client(name));
     }
 
-    // ---- how many
-
     /**
-     * Only the {@code number}th of all that match, counted over all nodes.
+     * Restricts the pattern to the n-th matching request, counted across all nodes.
      *
-     * @param number from 1
+     * @param number at least 1
      */
     public RequestPattern nth(long number) {
         return new RequestPattern(filter, nodes, view, checked("number", number), number);
     }
 
     /**
-     * Only the first {@code count} of all that match, counted over all nodes.
+     * Restricts the pattern to the first matching requests, counted across all nodes.
      *
-     * @param count 1 or more
+     * @param count at least 1
      */
     public RequestPattern first(long count) {
         return new RequestPattern(filter, nodes, view, 1, checked("count", count));
@@ -157,21 +151,18 @@ public final class RequestPattern {
 
     private static long checked(String name, long value) {
         if (value < 1) {
-            throw new IllegalArgumentException(name + "=" + value + " is not 1 or more");
+            throw new IllegalArgumentException(name + "=" + value + " must be at least 1");
         }
         return value;
     }
 
-    /** Whether a request that was written down is one of those that are meant, whichever number it has. */
+    /** Returns whether a journal entry matches, ignoring {@link #nth} and {@link #first}. */
     public boolean matches(JournalEntry request) {
         Objects.requireNonNull(request, "request");
         return filter.meets(request.exchange());
     }
 
-    /**
-     * Those that are meant, in the same order. {@link #nth} and {@link #first} count among the requests that are given
-     * here.
-     */
+    /** Returns the matching entries in their original order. {@link #nth} and {@link #first} count within this list. */
     public List<JournalEntry> among(List<JournalEntry> requests) {
         Objects.requireNonNull(requests, "requests");
         List<JournalEntry> found = new ArrayList<>();
@@ -187,8 +178,6 @@ public final class RequestPattern {
         return found;
     }
 
-    // ---- for the classes beside
-
     RequestFilter filter() {
         return filter;
     }
@@ -201,7 +190,7 @@ public final class RequestPattern {
         return last;
     }
 
-    /** Refuses nodes and views of another deployment, and commands that nobody knows. */
+    /** Rejects unknown commands, and nodes or views of another deployment. */
     void requireIn(RedisDeployment deployment) {
         CommandNames.check(filter.commands(), deployment);
         nodes.forEach(node -> ClusterNode.requireIn(deployment, "node", node));
@@ -210,7 +199,7 @@ public final class RequestPattern {
         }
     }
 
-    /** In words: {@code GET cart:* on node-1, the 3rd}. */
+    /** Returns a description such as {@code GET cart:* on node-1, number 3}. */
     @Override
     public String toString() {
         StringBuilder out = new StringBuilder(filter.toString());

@@ -1,15 +1,15 @@
 package io.clusterjar;
 
 /**
- * Who asked a node for something.
+ * The origin of a command in a {@link Journal}.
  *
  * @since 0.1.0
  */
 public enum RequestSource {
-    /** A client, by a request of its own. */
+    /** A client sent the command. */
     CLIENT,
-    /** A transaction: a command that a client had queued, as {@code EXEC} ran it. */
+    /** {@code EXEC} ran the queued command. */
     TRANSACTION,
-    /** A script or function, by {@code redis.call} or {@code redis.pcall}. */
+    /** A script or function ran the command with {@code redis.call} or {@code redis.pcall}. */
     SCRIPT
 }

@@ -8,25 +8,25 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Slots that are to get another master, while clients go on. They move by the commands of {@code redis-cli --cluster
- * reshard}, in the same order; what clients are told meanwhile is what Redis tells them.
+ * A selection of slots to migrate while clients keep running. The migration uses the same commands, in the same order,
+ * as {@code redis-cli --cluster reshard}, so clients receive the same redirects as from Redis.
  *
  * <pre>{@code
  * cluster.reshard(1000).from(a).to(b);
  *
  * try (Resharding half = cluster.reshard("cart:42").to(b, ReshardStep.HALF_MOVED)) {
  *     jedis.mget("{cart:42}:items", "{cart:42}:total"); // TRYAGAIN
- * } // all is moved
+ * } // closing completes the migration
  * }</pre>
  *
- * <p>Immutable; any thread may use it that is not a node's own.
+ * <p>Immutable and thread-safe. Do not use it on a node's event-loop thread.
  *
  * @see EmbeddedCluster#reshard(int)
  * @since 0.1.0
  */
 public final class Reshard {
     private final EmbeddedCluster cluster;
-    /** Those that are meant; empty when only their number is. */
+    /** The selected slots; empty if only a count was given. */
     private final List<Integer> slots;
 
     private final int count;
@@ -55,15 +55,15 @@ public final class Reshard {
     }
 
     /**
-     * Who gives them. When a number of slots was asked for, each of these gives in proportion to what it has; without this
-     * call all masters do but the target.
+     * Returns a copy that takes the slots from these masters. If a slot count was given, each master contributes in
+     * proportion to the slots it owns. The default is all masters except the target.
      *
-     * @param masters one or more; when certain slots were asked for, they have to be theirs
+     * @param masters one or more masters; they must own any explicitly selected slots
      */
     public Reshard from(ClusterNode... masters) {
         Objects.requireNonNull(masters, "masters");
         if (masters.length == 0) {
-            throw new IllegalArgumentException("masters=[] names nobody");
+            throw new IllegalArgumentException("masters=[] must name at least one master");
         }
         for (ClusterNode master : masters) {
             ClusterNode.requireIn(cluster, "masters", master);
@@ -71,25 +71,25 @@ public final class Reshard {
         return new Reshard(cluster, slots, count, Stream.of(masters).distinct().toList(), progress);
     }
 
-    /** Tells {@code hears} after each slot how far it is, on the thread that calls {@link #to(ClusterNode)}. */
+    /** Returns a copy that calls a listener after each slot, on the thread that calls {@link #to(ClusterNode)}. */
     public Reshard onProgress(Consumer<ReshardProgress> hears) {
         Objects.requireNonNull(hears, "hears");
         return new Reshard(cluster, slots, count, sources, hears);
     }
 
     /**
-     * Moves them, one after the other. When this returns, all running masters know whose they are; replicas hear it within
-     * milliseconds, and {@code await().converged()} waits for them. As in Redis, a master that gives its last slot away
-     * becomes a replica of the target, unless {@code cluster-allow-replica-migration} is {@code no}.
+     * Migrates the slots to {@code target}, one at a time. On return, all running masters know the new owner. Use
+     * {@code await().converged()} to wait for the replicas. As in Redis, a master that loses its last slot becomes a
+     * replica of the target, unless {@code cluster-allow-replica-migration} is {@code no}.
      *
-     * <p>The way of a slot to somebody else is called off first: the keys that have moved go back to its owner. With
-     * the owner as the target that is all. A slot that a test holds on its way goes on to the target of that
-     * {@link Resharding} when that is closed.
+     * <p>An unfinished migration of a slot to another node is cancelled first, and its keys return to the owner. To
+     * only cancel it, pass the owner as the target. A slot held by a {@link Resharding} still moves to that object's
+     * target when it is closed.
      *
-     * @return what was moved
-     * @throws IllegalStateException when a master concerned does not run, or the network between two of them is cut; the
-     *     slot that was on its way stays open, and the same call goes on with it
-     * @throws IllegalArgumentException when {@code target} is a replica, or the sources do not have what is asked for
+     * @return the number of slots and keys migrated
+     * @throws IllegalStateException if a master involved is not running or is unreachable; the current slot stays open,
+     *     and repeating the call resumes the migration
+     * @throws IllegalArgumentException if {@code target} is a replica, or the sources do not own the requested slots
      */
     public ReshardProgress to(ClusterNode target) {
         List<SlotMover.Move> moves = choose(target).stream()
@@ -101,12 +101,12 @@ public final class Reshard {
     }
 
     /**
-     * Moves them as far as {@code step} and holds them there, all of them, until the test says more. What is held is
-     * listed by {@link RedisDeployment#faults()}.
+     * Starts migrating the slots and holds all of them at {@code step}. {@link RedisDeployment#faults()} lists the held
+     * migration.
      *
-     * @return lets them go on; when it is closed they go all the way
-     * @throws IllegalStateException as {@link #to(ClusterNode)}
-     * @throws IllegalArgumentException as {@link #to(ClusterNode)}
+     * @return the held migration; closing it completes the migration
+     * @throws IllegalStateException as for {@link #to(ClusterNode)}
+     * @throws IllegalArgumentException as for {@link #to(ClusterNode)}
      */
     public Resharding to(ClusterNode target, ReshardStep step) {
         Objects.requireNonNull(step, "step");
@@ -118,16 +118,16 @@ public final class Reshard {
     private List<Integer> choose(ClusterNode target) {
         ClusterNode.requireIn(cluster, "target", target);
         if (!target.isMaster()) {
-            throw new IllegalArgumentException("target=" + target + " is a replica: slots are masters'");
+            throw new IllegalArgumentException("target=" + target + " is a replica; only masters can own slots");
         }
         if (sources.contains(target)) {
-            throw new IllegalArgumentException("target=" + target + " is one of those who give");
+            throw new IllegalArgumentException("target=" + target + " must not also be a source");
         }
         if (!slots.isEmpty()) {
             for (int slot : slots) {
                 ClusterNode owner = cluster.masterOfSlot(slot);
                 if (!sources.isEmpty() && !sources.contains(owner)) {
-                    throw new IllegalArgumentException("slot=" + slot + " is not of " + sources + ", but of " + owner);
+                    throw new IllegalArgumentException("slot=" + slot + " is owned by " + owner + ", which is not one of the sources " + sources);
                 }
             }
             return slots;

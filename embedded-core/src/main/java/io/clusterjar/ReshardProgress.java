@@ -1,11 +1,11 @@
 package io.clusterjar;
 
 /**
- * How far slots have moved.
+ * The progress of a slot migration.
  *
- * @param slots how many belong to their new master
- * @param of how many are to move in all
- * @param keys how many keys have moved
+ * @param slots the number of slots migrated so far
+ * @param of the total number of slots to migrate; see {@link #total()}
+ * @param keys the number of keys migrated so far
  * @since 0.1.0
  */
 public record ReshardProgress(int slots, int of, long keys) {
@@ -25,7 +25,7 @@ public record ReshardProgress(int slots, int of, long keys) {
         return of;
     }
 
-    /** In words: {@code 250 of 1000 slots, 37 keys}. */
+    /** Returns a description such as {@code 250 of 1000 slots, 37 keys}. */
     @Override
     public String toString() {
         return slots + " of " + of + " slots, " + keys + " keys";

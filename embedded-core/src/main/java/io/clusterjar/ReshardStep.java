@@ -1,37 +1,35 @@
 package io.clusterjar;
 
 /**
- * Where slots can stand on their way from one master to another, in the order in which they get there. What a client is
- * told at each is Redis' own answer.
+ * The steps at which a slot migration can be held, in order.
  *
  * @see Reshard#to(ClusterNode, ReshardStep)
  * @since 0.1.0
  */
 public enum ReshardStep {
     /**
-     * Both masters know that the slots are to move, and no key has moved. Keys that exist are served where they were; for
-     * one that does not exist clients are sent to the target with {@code ASK}.
+     * The slots are {@code MIGRATING} on the source and {@code IMPORTING} on the target, and no key has moved. The
+     * source serves existing keys and replies {@code ASK} for missing ones.
      */
     OPENED("open, no key has moved"),
 
     /**
-     * Of each slot half of its keys have moved, rounded down: the first in the order of their bytes. For these clients are
-     * sent on with {@code ASK}; a command with several keys of which some have moved is told {@code TRYAGAIN}, by both.
+     * The first half of each slot's keys, in byte order and rounded down, has moved. The source replies {@code ASK} for
+     * these keys. Both nodes reply {@code TRYAGAIN} to a multi-key command if only some of its keys have moved.
      */
     HALF_MOVED("half of the keys have moved"),
 
     /**
-     * All keys have moved, and the slots still belong to the source, which sends clients on with {@code ASK}, each time
-     * anew. The target serves only who says {@code ASKING}, and sends all others back.
+     * All keys have moved, but the source still owns the slots and replies {@code ASK} to every request. The target
+     * serves requests after {@code ASKING} and replies {@code MOVED} otherwise.
      */
     ALL_MOVED("all keys have moved"),
 
     /**
-     * The target has taken the slots, and nobody else has heard of it: what it says on the cluster bus is held back
-     * meanwhile. The source goes on with {@code ASK}. If this lasts longer than the node time-out, the others suspect the
-     * target.
+     * The target has claimed the slots, but its cluster bus messages are held back, so the source still replies
+     * {@code ASK}. If this lasts longer than the node timeout, the other nodes suspect the target.
      */
-    TAKEN("the target has taken them, which nobody has heard");
+    TAKEN("claimed by the target, not yet announced");
 
     private final String words;
 
@@ -39,7 +37,7 @@ public enum ReshardStep {
         this.words = words;
     }
 
-    /** How it stands, for people. */
+    /** Returns the text for fault descriptions. */
     String words() {
         return words;
     }

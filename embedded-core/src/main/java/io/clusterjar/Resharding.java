@@ -6,10 +6,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slots that a test holds on their way from one master to another, so that it can see what its client does there. They go
- * on when it says so, and all the way when this is closed.
+ * A slot migration that is held at a {@link ReshardStep}. {@link #advanceTo} moves it to a later step, and
+ * {@link #close} completes it.
  *
- * <p>One thread at a time uses it, which is not a node's own.
+ * <p>Not thread-safe. Do not use it on a node's event-loop thread.
  *
  * @see Reshard#to(ClusterNode, ReshardStep)
  * @since 0.1.0
@@ -42,7 +42,7 @@ public final class Resharding implements Fault {
         }
     }
 
-    /** Where the slots stand. */
+    /** Returns the current step. */
     public ReshardStep step() {
         return Objects.requireNonNull(step);
     }
@@ -57,10 +57,10 @@ public final class Resharding implements Fault {
         Objects.requireNonNull(next, "next");
         ReshardStep now = step;
         if (!isActive()) {
-            throw new ClusterjarException(description() + " is over");
+            throw new ClusterjarException("The migration has already ended: " + description());
         }
         if (now != null && next.compareTo(now) <= 0) {
-            throw new IllegalArgumentException("next=" + next + ": they stand at " + now + " already");
+            throw new IllegalArgumentException("next=" + next + " must be later than the current step " + now);
         }
         for (ReshardStep todo : ReshardStep.values()) {
             if ((now == null || todo.compareTo(now) > 0) && todo.compareTo(next) <= 0) {
@@ -94,7 +94,7 @@ public final class Resharding implements Fault {
         }
     }
 
-    /** The target has the slots, and nobody hears of it until what this returns is closed. */
+    /** Assigns the slots to the target and holds back its bus messages until the returned fault is closed. */
     private Fault takeInSilence() {
         List<ClusterNode> others =
                 cluster.nodes().stream().filter(node -> node != target).toList();
@@ -109,16 +109,15 @@ public final class Resharding implements Fault {
         return cut;
     }
 
-    /** How many keys have moved. */
+    /** Returns the number of keys migrated so far. */
     public long keysMoved() {
         return mover.keys();
     }
 
     /**
-     * Lets them go all the way. If a master failed meanwhile and was replaced, its successor gives the slots.
+     * Completes the migration. If the source was failed over in the meantime, its successor provides the slots.
      *
-     * @throws IllegalStateException when a master concerned does not run; the slots stay where they are, and another call
-     *     goes on with them
+     * @throws IllegalStateException if a master involved is not running; calling this again resumes the migration
      */
     @Override
     public void close() {
@@ -137,23 +136,21 @@ public final class Resharding implements Fault {
         }
     }
 
-    /** Who gets the slots. */
     ClusterNode target() {
         return target;
     }
 
-    /** Which slots are on their way. */
     List<Integer> slots() {
         return slots;
     }
 
-    /** The slots go no further: their target has left. */
+    /** Cancels the migration because its target was removed. */
     void callOff() {
         endSilence();
         over();
     }
 
-    /** It is over, however it went. */
+    /** Releases the resources of a completed, failed or cancelled migration. */
     void over() {
         active = false;
         mover.close();
@@ -165,12 +162,12 @@ public final class Resharding implements Fault {
         return active && !cluster.launcher().isClosed();
     }
 
-    /** Which slots are on their way to whom, and how far they are. */
+    /** Returns a description of the slots, the target and the current step. */
     @Override
     public String description() {
         ReshardStep now = step;
-        return (slots.size() == 1 ? "slot " + slots.get(0) : slots.size() + " slots from " + slots.get(0) + " on")
-                + " on the way to " + target.name() + (now == null ? "" : ": " + now.words());
+        return (slots.size() == 1 ? "slot " + slots.get(0) : slots.size() + " slots starting at " + slots.get(0))
+                + " migrating to " + target.name() + (now == null ? "" : ": " + now.words());
     }
 
     @Override

@@ -8,10 +8,16 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * A server of a deployment, whatever it serves, and what a test does to its process, its machine, its disk and its
- * clock. The object stays the same through crashes and restarts.
+ * A Redis node, sentinel or proxy of a deployment, with methods to inject process, disk and clock faults. The object
+ * remains valid across crashes and restarts.
  *
- * <p>Any thread may use it that is not a node's own. What it tells is how things stand at the moment of the call.
+ * <pre>{@code
+ * master.crash();
+ * cluster.await().fastForward().masterOf("cart:42").isNot(master);
+ * master.restart();
+ * }</pre>
+ *
+ * <p>Thread-safe. Accessors return the state at the time of the call.
  *
  * @since 0.1.0
  */
@@ -28,13 +34,13 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         this.disk = new NodeDisk(deployment, this);
     }
 
-    /** Who stands for whoever lives at a place. */
+    /** Creates the public handle for a member. */
     static ServerNode at(RedisDeployment deployment, Member member) {
         return switch (member.kind()) {
             case REDIS, PROCESS, EXTERNAL -> new ClusterNode(deployment, member);
             case SENTINEL -> new SentinelNode(deployment, member);
             case PROXY -> new ProxyNode(deployment, member);
-            case OTHER -> throw new IllegalArgumentException(member.name() + " is nothing that a test could hold");
+            case OTHER -> throw new IllegalArgumentException(member.name() + " is not a Redis node, sentinel or proxy");
         };
     }
 
@@ -47,40 +53,39 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         return deployment;
     }
 
-    /** Its name within the deployment: {@code node-1} and so on for Redis nodes, masters first,
-     * {@code sentinel-1} and so on for sentinels. */
+    /** Returns the name: {@code node-1} and so on for Redis nodes, masters first, or {@code sentinel-1} and so on. */
     @Override
     public String name() {
         return member.name();
     }
 
-    /** Where clients connect: a loopback address. */
+    /** Returns the host that clients connect to, by default a loopback address. */
     public String host() {
         return door().host();
     }
 
-    /** Who listens everywhere is found at the loopback. */
+    /** Returns the client address, with a wildcard replaced by the loopback address. */
     private Address door() {
         Address bound = member.address();
         return bound.isEverywhere() ? bound.nearby() : bound;
     }
 
-    /** The port on which clients connect. It stays the same through crashes and restarts. */
+    /** Returns the client port. It does not change across crashes and restarts. */
     public int port() {
         return door().port();
     }
 
-    /** {@code host:port}. */
+    /** Returns the client address as {@code host:port}. */
     public String address() {
         return door().toString();
     }
 
-    /** Where clients connect. */
+    /** Returns the client address as a socket address. */
     public InetSocketAddress socketAddress() {
         return new InetSocketAddress(host(), port());
     }
 
-    /** What became of its process; {@link NodeState#DOWN} when its deployment is closed. */
+    /** Returns the state of the process, or {@link NodeState#DOWN} if the deployment is closed. */
     public NodeState state() {
         return switch (member.state()) {
             case RUNNING -> member.isAsleep() ? NodeState.PAUSED : NodeState.RUNNING;
@@ -89,17 +94,17 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         };
     }
 
-    /** Its state in a word for people, who want to know why it stands still. */
+    /** Returns the state for messages, distinguishing a sleep from a pause. */
     String condition() {
         return member.isAsleep() ? "asleep" : state().name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether it runs: neither paused nor down. */
+    /** Returns whether the node is neither paused nor down. */
     public boolean isRunning() {
         return state() == NodeState.RUNNING;
     }
 
-    /** Refuses a node that is not one of {@code deployment}: about such there would be no answer, or a wrong one. */
+    /** Rejects a node of another deployment. */
     static void requireIn(RedisDeployment deployment, String parameter, ServerNode node) {
         Objects.requireNonNull(node, parameter);
         if (node.deployment != deployment) {
@@ -107,62 +112,60 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         }
     }
 
-    // ---- life and death
-
     /**
-     * Stops the process where it stands, as {@code SIGSTOP} does: its sockets accept, nobody answers, its timers wait.
-     * Healed by {@link #resume()} as well.
+     * Suspends the process, like {@code SIGSTOP}. It still accepts connections, but does not reply or run timers.
      *
-     * @throws IllegalStateException when it does not run
+     * @return a fault that resumes the node when closed, as {@link #resume()} does
+     * @throws IllegalStateException if the node is not running
      */
     public Fault pause() {
         return deployment.lives().pause(this);
     }
 
     /**
-     * As {@link #pause()}; it goes on by itself after {@code duration} of cluster time.
+     * Suspends the process like {@link #pause()}, and resumes it after {@code duration} of cluster time.
      *
-     * @param duration more than zero, and no more than fifty years
-     * @throws IllegalStateException when it does not run
+     * @param duration positive, at most 50 years
+     * @throws IllegalStateException if the node is not running
      */
     public Fault pause(Duration duration) {
         Objects.requireNonNull(duration, "duration");
         return deployment.lives().pause(this, duration);
     }
 
-    /** Lets a paused node go on. Without effect when it is not paused. */
+    /** Resumes a paused node. Has no effect if the node is not paused. */
     public void resume() {
         deployment.lives().resume(this);
     }
 
-    /** Kills the process, as {@code kill -9} does; as {@link #crash(CrashMode)}. */
+    /** Kills the process, like {@code kill -9}. Equivalent to {@code crash(CrashMode.PROCESS)}. */
     public Fault crash() {
         return crash(CrashMode.PROCESS);
     }
 
     /**
-     * Kills the node or its whole machine. Its memory is gone; {@link #restart()} brings it back, and so does closing
-     * the fault, unless it lives again already. Without effect when down.
+     * Kills the process or its machine. All data in memory is lost. Has no effect if the node is down.
      *
-     * @throws IllegalStateException when its power cannot be lost, because its files are in a directory
+     * @return a fault that restarts the node when closed, unless it has already been restarted
+     * @throws IllegalStateException if the mode is {@code POWER_LOSS} and the node's files are in a real directory
      */
     public Fault crash(CrashMode mode) {
         Objects.requireNonNull(mode, "mode");
         return deployment.lives().crash(this, mode);
     }
 
-    /** Ends the node in order, as SIGTERM does: with save points it saves its data first. Without effect when down. */
+    /** Shuts the node down cleanly, like {@code SIGTERM}. With save points, it saves first. No effect if it is down. */
     public void stop() {
         deployment.lives().stop(this);
     }
 
     /**
-     * Starts the node again on the same ports with what is on its disk: its {@code nodes.conf}, and its data if it had
-     * saved them, which it does by itself only with save points, as by {@code config("save", "3600 1")} or in a
-     * directory. What its master has sent a replica in a full synchronisation is not kept, as Redis does in
-     * {@code dump.rdb}: killed together, and started without its master, it is empty. A running node is stopped in
-     * order first. A master says {@code cluster_state:fail} for its first seconds, as in Redis:
-     * {@code await().clusterOk()} waits for them.
+     * Restarts the node on the same ports from the files on its disk. A running node is first shut down cleanly.
+     *
+     * <p>The node keeps its {@code nodes.conf}. It keeps its data only if that was persisted, for example with AOF,
+     * {@code config("save", "3600 1")} or a directory. Unlike Redis, a replica does not keep the snapshot of a full
+     * synchronisation as {@code dump.rdb}, so it is empty if it crashes and restarts without its master. As in Redis, a
+     * restarted master reports {@code cluster_state:fail} for a few seconds: use {@code await().clusterOk()}.
      *
      * <p>With {@code key-load-delay} the node replies {@code LOADING} for that many microseconds of cluster time per
      * key, and this method waits for up to 60 seconds. In virtual time, or while the clock is frozen, it returns at
@@ -172,17 +175,17 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         deployment.lives().startAgain(this, false);
     }
 
-    /** As {@link #restart()}, but on an empty disk: in a cluster it comes back as a new node that knows nobody. */
+    /** Restarts the node with an empty disk. A cluster node gets a new ID and knows no other nodes. */
     public void restartWithoutData() {
         deployment.lives().startAgain(this, true);
     }
 
-    /** Its disk. */
+    /** Returns the node's disk, for injecting disk faults. */
     public NodeDisk disk() {
         return disk;
     }
 
-    /** Its clock. */
+    /** Returns the node's clock, for injecting skew and drift. */
     public NodeClock clock() {
         return clock;
     }

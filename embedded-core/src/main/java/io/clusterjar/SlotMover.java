@@ -16,28 +16,24 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Moves slots as {@code redis-cli --cluster reshard} does, by the same commands in the same order, one step at a time. It
- * can begin anew with a slot that stands anywhere on its way. Used by one thread, which is not a node's own.
+ * Migrates slots with the command sequence of {@code redis-cli --cluster reshard}, and can resume from any step. Used
+ * by one thread, never an event loop.
  */
 final class SlotMover implements AutoCloseable {
     /**
-     * As redis-cli has it, in cluster time. What a MIGRATE sent that gave up may still arrive, after what the next one
-     * sent, and take its place.
+     * The timeout that redis-cli uses, in cluster time. Data from a {@code MIGRATE} that timed out can still arrive and
+     * overwrite the data of a later one.
      */
     private static final long MIGRATE_TIMEOUT_MS = 60_000;
 
-    /** Longer than the node itself waits, unless its clock is slow. */
+    /** Longer than the MIGRATE timeout, unless the node's clock is slow. */
     private static final Duration PATIENCE = Duration.ofSeconds(70);
 
     private static final int KEYS_AT_ONCE = 100;
-    /** Slots without keys; the nodes stand still meanwhile. */
+    /** The maximum number of empty slots to move in one safepoint. */
     static final int EMPTY_AT_ONCE = 64;
 
-    /**
-     * A slot that is to have another master.
-     *
-     * @param target who gets it
-     */
+    /** A slot and its new owner. */
     record Move(int slot, ClusterNode target) {}
 
     private final EmbeddedCluster cluster;
@@ -51,16 +47,11 @@ final class SlotMover implements AutoCloseable {
         this.strays = new StrayKeys(cluster);
     }
 
-    /** How many keys it has moved. */
     long keys() {
         return keys;
     }
 
-    /**
-     * All the way, from wherever they stand, one after the other.
-     *
-     * @param hears is told after each
-     */
+    /** Completes the migrations in order, and calls the listener after each slot. */
     ReshardProgress move(List<Move> moves, Consumer<ReshardProgress> hears) {
         callOffOthers(moves);
         int done = 0;
@@ -69,7 +60,7 @@ final class SlotMover implements AutoCloseable {
             if (next == done) {
                 Move move = moves.get(done);
                 moveAll(move.slot, move.target);
-                continue; // it is empty now, unless somebody could still write
+                continue; // the slot is now empty, unless a client wrote to it
             }
             while (done < next) {
                 done++;
@@ -79,12 +70,12 @@ final class SlotMover implements AutoCloseable {
         return new ReshardProgress(done, moves.size(), keys);
     }
 
-    /** Slots that were on their way to somebody else set out from home, with all of their keys. */
+    /** Cancels migrations of these slots to other targets and returns their keys to the owners. */
     private void callOffOthers(List<Move> moves) {
         strays.bringHome(strays.find(moves));
     }
 
-    /** Moves slots up to the next one that holds keys, which is opened; most have none. The place of that one. */
+    /** Moves empty slots and opens the first one that has keys. Returns the index of the first unfinished move. */
     private int moveEmpty(List<Move> moves, int first) {
         int[] next = {first};
         atOnce(cluster, () -> {
@@ -96,7 +87,7 @@ final class SlotMover implements AutoCloseable {
         return next[0];
     }
 
-    /** Gives many orders while all nodes stand still; each of them writes down what has changed only once. */
+    /** Runs several commands in one safepoint, so that each node saves its configuration only once. */
     static void atOnce(EmbeddedCluster cluster, Runnable orders) {
         Behind.atSafepoint(cluster.launcher(), () -> {
             Lives lives = cluster.launcher().lives();
@@ -127,7 +118,7 @@ final class SlotMover implements AutoCloseable {
         return true;
     }
 
-    /** Both sides know that the slot is to move. */
+    /** Marks the slot as importing on the target and as migrating on the source. */
     void open(int slot, ClusterNode target) {
         callOffOthers(List.of(new Move(slot, target)));
         ClusterNode source = owner(slot);
@@ -141,13 +132,12 @@ final class SlotMover implements AutoCloseable {
         requireServing(target);
         Optional<ClusterNode> believed = target.member().ownerOf(slot).flatMap(cluster::nodeAt);
         if (believed.filter(owner -> owner == source).isEmpty()) {
-            setSlot(target, slot, "NODE", source.id()); // who imports a slot hears of no new owner by himself
+            setSlot(target, slot, "NODE", source.id()); // an importing node ignores gossip about the slot
         }
         setSlot(target, slot, "IMPORTING", source.id());
         setSlot(source, slot, "MIGRATING", target.id());
     }
 
-    /** Half of the slot's keys go. */
     void moveHalf(int slot, ClusterNode target) {
         ClusterNode source = owner(slot);
         if (source != target) {
@@ -158,7 +148,6 @@ final class SlotMover implements AutoCloseable {
         }
     }
 
-    /** All of the slot's keys go that are left. */
     void moveAll(int slot, ClusterNode target) {
         ClusterNode source = owner(slot);
         while (source != target) {
@@ -175,17 +164,16 @@ final class SlotMover implements AutoCloseable {
             List<byte[]> some = all.subList(from, Math.min(all.size(), from + KEYS_AT_ONCE));
             requireServing(source);
             requireServing(target);
-            cluster.await().atMost(PATIENCE).node(target).isClusterOk(); // it may have been put right a moment ago
+            cluster.await().atMost(PATIENCE).node(target).isClusterOk(); // it may have just recovered
             RespValue reply = Behind.ask(() -> links.ask(source.member(), PATIENCE, migration(target, some)));
             if (reply instanceof RespValue.ErrorReply error) {
                 throw new ClusterjarException(
-                        source.name() + " cannot hand keys to " + target.name() + ": " + error.text());
+                        source.name() + " cannot migrate keys to " + target.name() + ": " + error.text());
             }
             keys += some.size();
         }
     }
 
-    /** The request that hands keys to a node. */
     static byte[][] migration(ClusterNode target, List<byte[]> keys) {
         List<byte[]> words = new ArrayList<>(keys.size() + 12);
         add(words, "MIGRATE", target.host(), Integer.toString(target.port()), "", "0");
@@ -206,13 +194,13 @@ final class SlotMover implements AutoCloseable {
         }
     }
 
-    /** The slot is the target's, which says so on the bus. */
+    /** Assigns the slot on the target, which announces it on the cluster bus. */
     void take(int slot, ClusterNode target) {
         requireServing(target);
         setSlot(target, slot, "NODE", target.id());
     }
 
-    /** All masters know whose the slot is, {@code first} before the others. */
+    /** Assigns the slot on all other masters, starting with {@code first}. */
     private void tellAll(int slot, ClusterNode target, ClusterNode first) {
         if (first != target) {
             tell(first, slot, target);
@@ -224,7 +212,7 @@ final class SlotMover implements AutoCloseable {
         }
     }
 
-    /** Who has given its last slot away may be a replica already, and hears it from its master. */
+    /** A master that lost its last slot may already be a replica. It then learns the owner from its master. */
     private static void tell(ClusterNode master, int slot, ClusterNode target) {
         try {
             if (master.isRunning()) {
@@ -248,12 +236,12 @@ final class SlotMover implements AutoCloseable {
     static void requireServing(ClusterNode node) {
         if (!node.isRunning() || !node.isMaster()) {
             throw new ClusterjarException(node.name() + " is " + (node.isRunning() ? "a replica now" : node.condition())
-                    + ", and slots move between running masters\n"
+                    + "; slots can only migrate between running masters\n"
                     + node.deployment().describe());
         }
     }
 
-    /** Gives a node the order; {@code how} is all that follows the slot. */
+    /** Sends {@code CLUSTER SETSLOT}; {@code how} holds the arguments after the slot. */
     static void setSlot(ClusterNode node, int slot, String... how) {
         String[] words = Stream.concat(Stream.of("CLUSTER", "SETSLOT", Integer.toString(slot)), Stream.of(how))
                 .toArray(String[]::new);
@@ -261,7 +249,7 @@ final class SlotMover implements AutoCloseable {
             var unused = Backstage.administer(node, words);
         } catch (RedisErrorException refused) {
             throw new ClusterjarException(
-                    node.name() + " refuses SETSLOT " + slot + " " + how[0] + ": " + refused.getMessage(), refused);
+                    node.name() + " rejected SETSLOT " + slot + " " + how[0] + ": " + refused.getMessage(), refused);
         }
     }
 

@@ -7,26 +7,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Who gives which slots to whom. Masters are known by their places in lists here. */
+/** Computes which slots to move between masters. Masters are identified by list index. */
 final class SlotShares {
-    /**
-     * A slot that changes its owner.
-     *
-     * @param from who has it
-     * @param to who gets it
-     */
+    /** A slot with the indexes of its old and new owner. */
     record Move(int slot, int from, int to) {}
 
     private SlotShares() {}
 
-    /**
-     * Takes {@code count} slots from owners, from each in proportion to what it has, its lowest first, as {@code redis-cli
-     * --cluster reshard} does.
-     */
+    /** Selects the lowest slots of each owner, in proportion to its share, as {@code redis-cli} does. */
     static List<Integer> take(List<SlotSet> owned, int count) {
         int total = owned.stream().mapToInt(SlotSet::count).sum();
         if (count > total) {
-            throw new IllegalArgumentException("slots=" + count + ": only " + total + " are there to be moved");
+            throw new IllegalArgumentException("slots=" + count + " exceeds the " + total + " slots that the sources own");
         }
         List<SlotSet> sources = owned.stream()
                 .sorted(Comparator.comparingInt(SlotSet::count).reversed())
@@ -37,7 +29,7 @@ final class SlotShares {
             int wanted = (int) (i == 0 ? Math.ceil(share) : Math.floor(share));
             takeLowest(sources.get(i), 0, Math.min(wanted, count - taken.size()), taken);
         }
-        for (int i = 0; taken.size() < count; i++) { // what was rounded down
+        for (int i = 0; taken.size() < count; i++) { // the remainder after rounding
             SlotSet source = sources.get(i % sources.size());
             int next = source.next(0);
             while (next >= 0 && taken.contains(next)) {
@@ -59,9 +51,9 @@ final class SlotShares {
     }
 
     /**
-     * Gives every owner its share with as few moves as can be.
+     * Returns the fewest moves that give every owner its share.
      *
-     * @param weights of each owner, 0 or more; one of them is more
+     * @param weights a non-negative weight per owner; at least one must be positive
      */
     static List<Move> balance(List<SlotSet> owned, double[] weights) {
         int[] surplus = surplus(owned, weights);
@@ -81,7 +73,7 @@ final class SlotShares {
         return moves;
     }
 
-    /** Gives all slots of one owner to the others, so that who has fewest gets most. */
+    /** Distributes all slots of one owner, preferring the owners with the fewest slots. */
     static List<Move> giveAway(List<SlotSet> owned, int from) {
         int[] gets = new int[owned.size()];
         for (int left = owned.get(from).count(); left > 0; left--) {
@@ -105,7 +97,7 @@ final class SlotShares {
         return moves;
     }
 
-    /** How many slots each owner has too many; less than 0 for those that get some. */
+    /** Returns each owner's excess slots; negative for owners that receive slots. */
     private static int[] surplus(List<SlotSet> owned, double[] weights) {
         int total = owned.stream().mapToInt(SlotSet::count).sum();
         double weight = Arrays.stream(weights).sum();
@@ -122,7 +114,7 @@ final class SlotShares {
                 .sorted(Comparator.comparingInt((Integer i) -> -surplus[i]))
                 .mapToInt(Integer::intValue)
                 .toArray();
-        for (int i = 0; rest > 0; i++, rest--) { // those who have most keep one more
+        for (int i = 0; rest > 0; i++, rest--) { // the largest owners keep the remainder
             surplus[byNeed[i % byNeed.length]]--;
         }
         return surplus;

@@ -7,12 +7,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Keys that lie with a master who does not own their slot: it was on its way there when that failed, or was called off.
- * They come home to the owner at once, while all nodes stand still, so that no client misses one meanwhile, or writes
- * it anew. Used by one thread, which is not a node's own.
+ * Returns the keys of a failed or cancelled migration to the slot's owner. Keys move within one safepoint, so that no
+ * client misses or recreates one. Used by one thread, never an event loop.
  */
 final class StrayKeys {
-    /** As long as {@link SlotMover} has it. */
+    /** The same timeout as in {@link SlotMover}. */
     private static final Duration PATIENCE = Duration.ofSeconds(70);
 
     private static final byte[] DEL = Bytes.latin1("DEL");
@@ -23,7 +22,7 @@ final class StrayKeys {
         this.cluster = cluster;
     }
 
-    /** Those of the slots that were on their way to somebody else than who is to get them now. */
+    /** Returns the moves whose slot has an unfinished migration to a different target. */
     List<SlotMover.Move> find(List<SlotMover.Move> moves) {
         return cluster.query(() -> {
             List<ClusterNode> masters = cluster.masters();
@@ -39,7 +38,7 @@ final class StrayKeys {
                         && !inside(owner).isMigrating(move.slot(), move.target().id());
     }
 
-    /** Who has keys of the slot, or takes some, and neither owns it nor is to get it. */
+    /** Returns the masters, other than owner and target, that import the slot or hold some of its keys. */
     private static List<ClusterNode> strays(SlotMover.Move move, ClusterNode owner, List<ClusterNode> masters) {
         return masters.stream()
                 .filter(master -> master != owner
@@ -51,9 +50,9 @@ final class StrayKeys {
     }
 
     /**
-     * Brings slots back to where they can set out for their new targets.
+     * Returns the keys of these slots to their owners.
      *
-     * @throws ClusterjarException when somebody may have keys of one who does not run
+     * @throws ClusterjarException if a node that is not running may hold some of the keys
      */
     void bringHome(List<SlotMover.Move> moves) {
         int done = 0;
@@ -75,7 +74,7 @@ final class StrayKeys {
         }
     }
 
-    /** Brings slots home up to the next one that has keys elsewhere, with these; most have none. How many. */
+    /** Processes moves up to and including the first with stray keys, and returns their number. */
     private int bringSomeHome(List<SlotMover.Move> moves) {
         int[] done = new int[1];
         SlotMover.atOnce(cluster, () -> {
@@ -90,7 +89,7 @@ final class StrayKeys {
 
     private boolean isBroughtHomeWithKeys(SlotMover.Move move) {
         ClusterNode owner = cluster.masterOfSlot(move.slot());
-        requireNoneOutOfReach(move, owner); // somebody may have gone down since
+        requireNoneOutOfReach(move, owner); // a node may have gone down since the first check
         boolean hadKeys = false;
         for (ClusterNode stray : strays(move, owner, cluster.masters())) {
             hadKeys |= inside(stray).keysIn(move.slot()) > 0;
@@ -109,8 +108,8 @@ final class StrayKeys {
                     && !node.isRunning()
                     && cluster.query(
                             () -> inside(owner).slotsLeftWith(node.id()).get(move.slot()))) {
-                throw new ClusterjarException(node.name() + " is " + node.condition() + ", and may have keys of slot "
-                        + move.slot() + " that nobody else has: let it run again, or wait for a fail-over\n"
+                throw new ClusterjarException(node.name() + " is " + node.condition() + " and may hold the only copy of keys in slot "
+                        + move.slot() + ". Restart or resume it, or wait for a failover.\n"
                         + cluster.describe());
             }
         }
@@ -118,20 +117,20 @@ final class StrayKeys {
 
     private void bringHome(int slot, ClusterNode owner, ClusterNode stray) {
         SlotMover.setSlot(stray, slot, "NODE", owner.id());
-        SlotMover.setSlot(stray, slot, "IMPORTING", owner.id()); // as long as something may be left there
-        SlotMover.setSlot(owner, slot, "STABLE"); // or it would take none that it does not have
+        SlotMover.setSlot(stray, slot, "IMPORTING", owner.id()); // until its keys are removed
+        SlotMover.setSlot(owner, slot, "STABLE"); // a migrating owner rejects missing keys
         List<byte[]> keys = inside(stray).someKeysIn(slot, Integer.MAX_VALUE);
         boolean isHome = false;
         try {
             for (byte[] key : keys) {
-                if (!inside(owner).has(key)) { // what the owner has is newer
+                if (!inside(owner).has(key)) { // the owner's copy is newer
                     copy(stray, owner, key);
                 }
             }
             isHome = true;
         } finally {
             if (!isHome) {
-                SlotMover.setSlot(owner, slot, "MIGRATING", stray.id()); // clients go on finding there what is left
+                SlotMover.setSlot(owner, slot, "MIGRATING", stray.id()); // keeps the remaining keys reachable
             }
         }
         for (byte[] key : keys) {

@@ -16,13 +16,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What happened in a deployment, recorded all the time, live and in virtual time alike: starts and ends of nodes,
- * roles, epochs, owners of slots, suspicions, elections, links of replicas, faults and what they stopped, and what
- * clients and tests add. The last 65,536 events are kept, a few megabytes at most, and beside them the last 16,384
- * packets of note and as many operations of clients.
+ * The event history of a deployment: node starts and crashes, roles, epochs, slot ownership, failure detection,
+ * elections, replication links, faults, and notes from tests. Recording is always on, in real and virtual time. It
+ * keeps the last 65,536 events, 16,384 notable bus packets and 16,384 client operations.
  *
- * <p>Times are the cluster's, relative to the start of the deployment or its last {@link RedisDeployment#reset}. Any
- * thread may use it, also after the deployment is closed.
+ * <p>Times are in cluster time since the deployment's start or last {@link RedisDeployment#reset}. The timeline is
+ * thread-safe and remains readable after the deployment is closed.
  *
  * <pre>{@code
  * cluster.timeline().violation("order 42 is lost");
@@ -32,16 +31,16 @@ import java.util.Optional;
  * @since 0.1.0
  */
 public final class Timeline {
-    /** Columns that a terminal surely has. */
+    /** The default width of the text timeline, in columns. */
     public static final int DEFAULT_WIDTH = 120;
 
     /**
-     * The system property, for JUnit's extensions also a configuration parameter, that says where timelines of what
-     * failed go; {@value #NOWHERE} for nowhere. By default {@link #reportDirectory}.
+     * The system property and JUnit configuration parameter that sets the directory for the timelines of failed tests.
+     * The default is {@link #reportDirectory()}; {@value #NOWHERE} disables the files.
      */
     public static final String DIRECTORY_PROPERTY = "clusterjar.timeline.directory";
 
-    /** What {@link #DIRECTORY_PROPERTY} is for those who want no files. */
+    /** The value of {@link #DIRECTORY_PROPERTY} that disables timeline files. */
     public static final String NOWHERE = "none";
 
     private static final int MAX_FILE_NAME_CHARS = 120;
@@ -52,33 +51,30 @@ public final class Timeline {
         this.recorder = recorder;
     }
 
-    // ---- what clients and tests add
-
     /**
-     * The lane of a client, which is made when there is none. A client with a view of its own has the lane of that name
-     * already.
+     * Returns a client's lane, creating it if necessary. A {@link ClientView} already has a lane with its name.
      *
-     * @param name not a node's
+     * @param name must not be the name of a node
      */
     public TimelineClient client(String name) {
         Objects.requireNonNull(name, "name");
         TimelineLane lane = recorder.lane(name, TimelineLane.Type.CLIENT);
         if (lane.type() == TimelineLane.Type.NODE) {
-            throw new IllegalArgumentException("name=" + name + " is a node's");
+            throw new IllegalArgumentException("name=" + name + " is already the name of a node");
         }
         return new TimelineClient(recorder, lane);
     }
 
-    /** Notes something about the deployment as a whole, such as the next step of a test. */
+    /** Records a note about the whole deployment, such as the next step of a test. */
     public void note(String text) {
         Objects.requireNonNull(text, "text");
         recorder.record(EventKind.NOTE, null, null, text);
     }
 
     /**
-     * Marks now as the moment at which something came out that must not be. The page opens on what led there.
+     * Records a violation at the current time. The HTML page opens at the events that led to it.
      *
-     * @param concerned nodes that have a part in it; none when nobody knows
+     * @param concerned the nodes involved, if known
      */
     public void violation(String text, ClusterNode... concerned) {
         Objects.requireNonNull(concerned, "concerned");
@@ -91,12 +87,10 @@ public final class Timeline {
                 .forEach(lane -> recorder.record(EventKind.VIOLATION, lane, null, text));
     }
 
-    // ---- what readers get
-
     /**
-     * As JSON Lines: one JSON object a line. Every line but the first has {@code t}, nanoseconds of the cluster's time
-     * since the recording began, and {@code kind}. The first line describes the recording; then come the lanes; then
-     * the events, oldest first.
+     * Returns the timeline as JSON Lines. Every line has a {@code kind}. The first line describes the recording. It is
+     * followed by the lanes and then the events, oldest first. {@code t} is the cluster time in nanoseconds since the
+     * recording began.
      *
      * <pre>
      * {"kind":"recording","version":1,"name":"clusterjar","seed":"7","startedMs":1704067200000,"endedAt":21500000000,"forgotten":0}
@@ -109,22 +103,22 @@ public final class Timeline {
      * </pre>
      *
      * <ul>
-     *   <li>{@code recording}: {@code seed} is a text, as it may be greater than other languages' numbers;
-     *       {@code startedMs} is the deployment's wall time in milliseconds since the epoch; {@code endedAt} is the
-     *       {@code t} at which the recording was read; {@code forgotten} counts events that the rings dropped because
-     *       they were full, though the last state of every node is kept.
-     *   <li>{@code lane}: {@code type} is {@code node}, {@code client} or {@code outside}, for clients that have no
-     *   name and servers of another world.
-     *   <li>{@code fault}: one of the network, from its beginning to its end; without {@code ended} it is in force.
-     *       {@code from} and {@code to} name endpoints, {@code fromAllBut} and {@code toAllBut} those that are not
-     *       meant; with {@code bothWays} the links back are meant too. {@code       stopped} counts segments and
-     *       packets, {@code links} tells them for at most 256 links.
-     *   <li>{@code packets}: the bus packets of a lane that arrived, by type; pings are counted here and nowhere else.
+     *   <li>{@code recording}: {@code seed} is a string, because it can exceed the integer range of other languages.
+     *       {@code startedMs} is the deployment's wall-clock time in epoch milliseconds. {@code endedAt} is the
+     *       {@code t} at which the recording was read. {@code forgotten} counts the events dropped from full buffers;
+     *       the last state of every node is always kept.
+     *   <li>{@code lane}: {@code type} is {@code node}, {@code client} or {@code outside} (unnamed clients and servers
+     *       outside the deployment).
+     *   <li>{@code fault}: a network fault, still active if {@code ended} is absent. {@code from} and {@code to} list
+     *       the affected endpoints; {@code fromAllBut} and {@code toAllBut} list the excluded ones. {@code bothWays}
+     *       includes the reverse direction. {@code stopped} counts blocked segments and packets, and {@code links}
+     *       breaks that count down for up to 256 links.
+     *   <li>{@code packets}: the bus packets that a lane received, by type. Pings appear only here.
      * </ul>
      *
-     * <p>All other lines are events. {@code lane} is where it happened, {@code other} another lane that has a part in
-     * it. These are the kinds, and the fields that each has beside. Kinds and fields may be added; readers should pass
-     * by what they do not know.
+     * <p>All other lines are events. {@code lane} is where the event occurred, and {@code other} is a second lane
+     * involved. The kinds and their additional fields follow. Later versions may add kinds and fields, so readers
+     * should ignore unknown ones.
      *
      * <pre>
      * started            address
@@ -167,14 +161,15 @@ public final class Timeline {
      * </pre>
      *
      * <ul>
-     *   <li>{@code role}: {@code master} is 1 or 0; {@code state}: {@code ok} is 1 or 0; {@code link-up}: {@code full}
-     *       is 1 after a snapshot, 0 when the replica went on where it was.
-     *   <li>{@code drop}: packets of note are all told, of others the {@code nth} 1, 2, 4, 8 and so on.
-     *   <li>{@code operation}: {@code began} is when it was sent; {@code outcome} is 0 for done, 1 for refused, 2 when
-     *   nobody knows.
-     *   <li>{@code request}: those of a {@link Journal#showInTimeline() journal}; {@code other} is the node, {@code took}
-     *       how long the reply took.
-     *   <li>{@code message}: {@code sent} is when it left.
+     *   <li>{@code role}: {@code master} is 1 or 0. {@code state}: {@code ok} is 1 or 0.
+     *   <li>{@code link-up}: {@code full} is 1 after a full synchronisation and 0 after a partial one.
+     *   <li>{@code drop}: every notable packet is recorded; of the others, only those with {@code nth} 1, 2, 4, 8 and
+     *       so on.
+     *   <li>{@code operation}: {@code began} is the send time. {@code outcome} is 0 for success, 1 for rejected and 2
+     *       for unknown.
+     *   <li>{@code request}: recorded by {@link Journal#showInTimeline()}. {@code other} is the node, and {@code took}
+     *       is the time until the reply.
+     *   <li>{@code message}: {@code sent} is the send time.
      * </ul>
      */
     public String jsonLines() {
@@ -182,27 +177,24 @@ public final class Timeline {
     }
 
     /**
-     * As one HTML page that needs nothing else and opens from a file: lanes, arrows, faults, owners of slots; to zoom,
-     * search and filter. With a violation it opens on what led there.
+     * Returns the timeline as a self-contained HTML page with zoom, search and filters. If a violation was recorded,
+     * the page opens at the events that led to it.
      */
     public String html() {
         return HtmlPage.of(recorder.recording());
     }
 
-    /**
-     * As text of at most {@code width} columns: a column for each node, a line for what happened. For consoles and
-     * messages.
-     */
+    /** Returns the timeline as text of at most {@code width} columns, with a column per node and a line per event. */
     public String ascii(int width) {
         return AsciiTimeline.of(recorder.recording(), width);
     }
 
     /**
-     * Writes {@code base.html} and {@code base.jsonl}; directories are made as needed, files that exist are replaced.
+     * Writes {@code base.html} and {@code base.jsonl}. Creates missing directories and replaces existing files.
      *
-     * @param base path of the files without an extension; {@code .html} or {@code .jsonl} at its end is left out
-     * @return the path of the page
-     * @throws UncheckedIOException when it cannot be written
+     * @param base the path without an extension; a trailing {@code .html} or {@code .jsonl} is ignored
+     * @return the path of the HTML page
+     * @throws UncheckedIOException if a file cannot be written
      */
     public Path writeTo(Path base) {
         Objects.requireNonNull(base, "base");
@@ -225,38 +217,38 @@ public final class Timeline {
     }
 
     /**
-     * Writes the files, as {@link #writeTo}, and tells the story in a message: the text, and where the page is. For
-     * what fails: it never throws because of a file, but says in the message why it could not be written.
+     * Writes the files like {@link #writeTo}, and returns the text timeline followed by the path of the page. A write
+     * error is reported in the returned text instead of being thrown.
      *
-     * @param base path of the files without an extension
+     * @param base the path without an extension
      */
     public String report(Path base) {
         Objects.requireNonNull(base, "base");
         String where;
         try {
-            where = "the whole timeline: " + writeTo(base).toAbsolutePath();
+            where = "Full timeline: " + writeTo(base).toAbsolutePath();
         } catch (UncheckedIOException e) {
-            where = "the timeline could not be written to " + base + ": " + e.getMessage();
+            where = "Cannot write the timeline to " + base + ": " + e.getMessage();
         }
         return ascii(DEFAULT_WIDTH) + where + "\n";
     }
 
     /**
-     * Where reports of what failed belong: {@code clusterjar} in the directory of the build whose classes come first on
-     * the class path, such as {@code target/clusterjar} of a Maven project and {@code build/clusterjar} of a Gradle
-     * project. Where that cannot be told, it is {@code target/clusterjar} in the working directory.
+     * Returns the default directory for failure reports: {@code clusterjar} in the build directory of the first classes
+     * on the class path. That is {@code target/clusterjar} for Maven and {@code build/clusterjar} for Gradle. The
+     * fallback is {@code target/clusterjar} in the working directory.
      */
     public static Path reportDirectory() {
         return BuildDirectory.ofClassPath().orElse(Path.of("target")).resolve("clusterjar");
     }
 
-    /** As {@link #reportDirectory()}, but in the directory of the build that made {@code test}, if that can be told. */
+    /** Returns the report directory of the build that compiled {@code test}, or else {@link #reportDirectory()}. */
     public static Path reportDirectory(Class<?> test) {
         Objects.requireNonNull(test, "test");
         return BuildDirectory.of(test).map(build -> build.resolve("clusterjar")).orElseGet(Timeline::reportDirectory);
     }
 
-    /** Where timelines of what failed go by the system property; nothing when nobody wants them. */
+    /** Returns the directory selected by the system property, or empty if timeline files are disabled. */
     static Optional<Path> wantedDirectory() {
         String directory = System.getProperty(DIRECTORY_PROPERTY, "").strip();
         if (directory.equals(NOWHERE)) {
@@ -265,7 +257,7 @@ public final class Timeline {
         return Optional.of(directory.isEmpty() ? reportDirectory() : Path.of(directory));
     }
 
-    /** A name that every file system takes. */
+    /** Converts a name to a portable file name. */
     static String fileName(String name) {
         String safe = name.replaceAll("[^\\p{Alnum}_$.-]", "_");
         return safe.length() <= MAX_FILE_NAME_CHARS ? safe : safe.substring(safe.length() - MAX_FILE_NAME_CHARS);

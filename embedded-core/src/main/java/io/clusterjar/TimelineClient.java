@@ -6,7 +6,7 @@ import io.clusterjar.timeline.TimelineLane;
 import java.util.Objects;
 
 /**
- * A client's lane in the {@link Timeline}: what it asked for, and what became of it. Any thread may use it.
+ * A client's lane in the {@link Timeline}, which records its operations and their outcomes. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -19,19 +19,19 @@ public final class TimelineClient {
         this.lane = lane;
     }
 
-    /** Its name. */
+    /** Returns the name of the lane. */
     public String name() {
         return lane.name();
     }
 
-    /** Notes something at this moment. */
+    /** Records a note at the current time. */
     public void note(String text) {
         Objects.requireNonNull(text, "text");
         recorder.record(EventKind.NOTE, lane, null, text);
     }
 
     /**
-     * An operation that begins now. It is recorded when its outcome is told.
+     * Starts an operation. It appears in the timeline when its outcome is recorded.
      *
      * @param what the command, such as {@code SET cart:42 apple}
      */
@@ -40,7 +40,7 @@ public final class TimelineClient {
         return new Operation(what, recorder.sinceStartNs());
     }
 
-    /** An operation on its way. Its outcome is told once. */
+    /** An operation in progress. Record exactly one outcome for it. */
     public final class Operation {
         private final String what;
         private final long begunNs;
@@ -50,19 +50,19 @@ public final class TimelineClient {
             this.begunNs = begunNs;
         }
 
-        /** It was done; {@code reply} is what the client was told. */
+        /** Records that the operation succeeded with this reply. */
         public void done(String reply) {
             Objects.requireNonNull(reply, "reply");
             end(reply, 0);
         }
 
-        /** It was refused: it has had no effect. */
+        /** Records that the operation was rejected and had no effect. */
         public void refused(String why) {
             Objects.requireNonNull(why, "why");
             end(why, 1);
         }
 
-        /** Nobody knows whether it has had an effect: the connection was lost, or time ran out. */
+        /** Records that the outcome is unknown, for example after a timeout or a lost connection. */
         public void unknown(String why) {
             Objects.requireNonNull(why, "why");
             end(why, 2);

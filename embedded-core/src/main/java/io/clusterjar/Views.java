@@ -5,7 +5,7 @@ import io.clusterjar.runtime.ViewPorts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The client views of a deployment. Touched at safepoints only. */
+/** The client views of a deployment. Accessed only at safepoints. */
 final class Views {
     private final RedisDeployment deployment;
     private final Map<String, ClientView> views = new LinkedHashMap<>();
@@ -14,17 +14,17 @@ final class Views {
         this.deployment = deployment;
     }
 
-    /** The view of that name, made when there is none. */
+    /** Returns the view with this name, creating it if necessary. */
     ClientView named(String name) {
         if (!name.matches("[A-Za-z0-9_-]+")) {
-            throw new IllegalArgumentException("name=" + name + " is not made of letters, digits, - and _");
+            throw new IllegalArgumentException("name=" + name + " must consist of letters, digits, - and _");
         }
         if (deployment.servers().stream().anyMatch(node -> node.name().equals(name))) {
-            throw new IllegalArgumentException("name=" + name + " is a node's");
+            throw new IllegalArgumentException("name=" + name + " is already the name of a node");
         }
         String endpoint = ViewPorts.endpoint(name);
         if (endpoint.equals(ViewPorts.DEFAULT_ENDPOINT) || endpoint.equals(LocalStream.ENDPOINT)) {
-            throw new IllegalArgumentException("name=" + name + " is what clients without a view go by");
+            throw new IllegalArgumentException("name=" + name + " is reserved for clients without a view");
         }
         ClientView[] found = new ClientView[1];
         Behind.atSafepoint(deployment.launcher(), () -> found[0] = views.computeIfAbsent(name, this::make));
@@ -41,7 +41,7 @@ final class Views {
         return new ClientView(deployment, name, ports);
     }
 
-    /** Closes the ports of a view and forgets it, unless that has happened before. */
+    /** Closes the ports of a view and removes it, unless it was already removed. */
     void remove(ClientView view, ViewPorts ports) {
         if (!deployment.launcher().isClosed()) {
             Behind.atSafepoint(deployment.launcher(), () -> {
@@ -52,12 +52,11 @@ final class Views {
         }
     }
 
-    /** Every client stands alone again. */
     void placeAlone() {
         views.values().forEach(ClientView::placeAlone);
     }
 
-    /** Whether a client with a view of its own finds {@code node} there. */
+    /** Returns whether the redirect points to the address of {@code node} in any view. */
     boolean isSeenAt(ClusterNode node, Redirect redirect) {
         return deployment.look(() -> views.values().stream().anyMatch(view -> redirect.leadsTo(view.addressOf(node))));
     }

@@ -7,6 +7,7 @@ import io.clusterjar.net.virtual.Links;
 import io.clusterjar.requests.Deed;
 import io.clusterjar.requests.RequestFilter;
 import io.clusterjar.time.TimeLimits;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
@@ -14,28 +15,30 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what happens when certain requests come: each method plans one thing, which is in force when the call returns and
- * until the fault is closed.
+ * Injects faults into the requests that match a {@link RequestPattern}. Each method returns a fault that is active
+ * until it is closed.
  *
  * <pre>{@code
  * cluster.when(command("GET").key("cart:42").first(3)).answerError(LOADING);
- * cluster.when(command("SET").key("cart:42")).dropConnection(BEFORE_REPLY); // it is done, and nobody knows
- * cluster.when(command("SET").key("cart:42")).crashNode(BEFORE_REPLICATION); // it is done, and lost
+ * cluster.when(command("SET").key("cart:42")).dropConnection(BEFORE_REPLY); // executed, reply lost
+ * cluster.when(command("SET").key("cart:42")).crashNode(BEFORE_REPLICATION); // executed, never replicated
  * }</pre>
  *
- * <p>Where several are planned for one request, all count it, delays add up, and of those that answer it or end the
- * connection or the node before the command the one that was planned first counts.
+ * <p>If several faults match a request, all of them count it and their delays add up. Of the faults that reply, drop
+ * the connection or crash the node before the command, the oldest applies.
  *
- * <p>What is to happen at {@link Moment#BEFORE_COMMAND}, errors among it, comes before all that the node would check
- * itself, so that also a node that does not own the key gives that error. What is to happen later concerns only commands
- * that the node has run: not those that it refuses, as with {@code MOVED}.
+ * <p>Faults at {@link Moment#BEFORE_COMMAND}, including errors, precede the node's own checks, so they also apply on a
+ * node that does not own the key. Faults at later moments apply only to executed commands, not to rejected or
+ * redirected ones.
  *
- * <p><b>Transactions.</b> What is to happen at {@link Moment#BEFORE_COMMAND} happens when the command is queued, delays
- * among it; after an error {@code EXEC} fails, as with errors of the node's own. An answer, and what is to happen later,
- * concern the command when {@code EXEC} runs it, and the reply is then that of {@code EXEC}.
- * <b>Scripts.</b> What a script calls is met like a client's request, but for what comes before the command other than
- * answers; the reply is then that of the script. <b>Who is not met:</b> replicas, the master's stream, and
- * {@link ClusterNode#execute}.
+ * <p><b>Transactions.</b> Faults at {@link Moment#BEFORE_COMMAND}, including delays and errors, apply when the command
+ * is queued; an error makes {@code EXEC} fail. Stubbed replies and later moments apply when {@code EXEC} runs the
+ * command, and refer to the reply of {@code EXEC}.
+ *
+ * <p><b>Scripts.</b> Commands that a script calls match like client requests, but of the faults before the command only
+ * replies apply. Later moments refer to the reply of the script.
+ *
+ * <p>Requests from replicas, the replication stream and {@link ClusterNode#execute} never match.
  *
  * @since 0.1.0
  */
@@ -48,50 +51,48 @@ public final class When {
         this.pattern = pattern;
     }
 
-    // ---- replies
-
     /**
-     * The command is not run; the client gets this reply.
+     * Sends this reply instead of executing the command.
      *
-     * @param reply a {@code String}, {@code byte[]}, {@code Long}, {@code Integer}, {@code Double}, {@code Boolean},
-     *     {@code List}, {@code Set} or {@code Map} of such, or null
+     * @param reply null, a {@code String}, {@code byte[]}, {@code Long}, {@code Integer}, {@code Double} or
+     *     {@code Boolean}, or a {@code List}, {@code Set} or {@code Map} of these
      */
     public RequestFault answer(@Nullable Object reply) {
         WrittenReply.check(reply);
         return plan("answer", new Deed.Answer(out -> WrittenReply.write(out, reply)));
     }
 
-    /** The command is not run; the client gets {@code OK}, as if a write were done. */
+    /** Replies {@code OK} instead of executing the command. */
     public RequestFault answerOk() {
         return plan("OK", new Deed.Answer(out -> out.status("OK")));
     }
 
-    /** The command is not run; the client gets this error. */
+    /** Replies with a standard Redis error instead of executing the command. */
     public RequestFault answerError(RedisError error) {
         Objects.requireNonNull(error, "error");
         return plan(error.name(), new Deed.Refuse(error.text()));
     }
 
     /**
-     * The command is not run; the client gets this error.
+     * Replies with a custom error instead of executing the command.
      *
-     * @param error begins with its code, as in {@code "ERR no such thing"}
+     * @param error one line that starts with an upper-case code, such as {@code "ERR no such thing"}
      */
     public RequestFault answerError(String error) {
         Objects.requireNonNull(error, "error");
         if (!error.matches("[A-Z]+( [^\r\n]*)?")) {
             throw new IllegalArgumentException(
-                    "error=" + error + " does not begin with a code in capitals, as \"ERR no such thing\" does");
+                    "error=" + error + " must be one line that starts with an upper-case code, such as \"ERR no such thing\"");
         }
         return plan("\"" + error + "\"", new Deed.Refuse(error));
     }
 
-    /** The command is not run; the client is sent to {@code node} for good, as if the slot had moved: {@code MOVED}. */
+    /** Replies with a {@code MOVED} redirect to {@code node} instead of executing the command. */
     public RequestFault answerMoved(ClusterNode node) {
         return redirect("MOVED", node);
     }
 
-    /** The command is not run; the client is sent to {@code node} for this once: {@code ASK}. */
+    /** Replies with an {@code ASK} redirect to {@code node} instead of executing the command. */
     public RequestFault answerAsk(ClusterNode node) {
         return redirect("ASK", node);
     }
@@ -101,31 +102,27 @@ public final class When {
         return plan(code + " to " + node.name(), new Deed.Redirect(code, node.member()::address));
     }
 
-    // ---- time
-
     /**
-     * The request lies with the node for {@code duration} of cluster time before it is run; what the same client sends
-     * after it waits too, and all others are served. A client that gives up meanwhile takes nothing back: it is all run.
-     * When the fault is closed, requests that it still delays go on at once.
+     * Delays the request, and later requests on the same connection, by {@code duration} of cluster time. Other
+     * connections are unaffected. The requests are executed even if the client disconnects in the meantime. Closing the
+     * fault releases delayed requests immediately.
      *
-     * @param duration 1 ms or more
+     * @param duration at least 1 ms
      */
     public RequestFault delay(Duration duration) {
         Objects.requireNonNull(duration, "duration");
         TimeLimits.check("duration", duration);
         if (duration.toMillis() < 1) {
-            throw new IllegalArgumentException("duration=" + duration + " is not 1 ms or more");
+            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be at least 1ms");
         }
         return plan("delay of " + duration.toMillis() + " ms", new Deed.Delay(duration.toMillis()));
     }
 
-    // ---- ends
-
     /**
-     * The client's connection ends at this moment, and what it had sent after the request is not done. Replies to
-     * earlier requests still arrive.
+     * Closes the client's connection at the given moment. Later requests on the connection are not executed. Replies to
+     * earlier requests are still delivered.
      *
-     * @param moment {@link Moment#BEFORE_REPLICATION} is as good as {@link Moment#BEFORE_REPLY} here
+     * @param moment {@link Moment#BEFORE_REPLICATION} has the same effect here as {@link Moment#BEFORE_REPLY}
      */
     public RequestFault dropConnection(Moment moment) {
         Objects.requireNonNull(moment, "moment");
@@ -133,8 +130,8 @@ public final class When {
     }
 
     /**
-     * The node's process is killed at this moment, as by {@link ClusterNode#crash()}: the crash is a fault of its own
-     * then. Its other clients lose the replies of the same turn as well.
+     * Crashes the node at the given moment, like {@link ClusterNode#crash()}. The crash is registered as a separate
+     * fault. Other clients lose their replies from the same event-loop iteration.
      */
     public RequestFault crashNode(Moment moment) {
         Objects.requireNonNull(moment, "moment");
@@ -142,17 +139,18 @@ public final class When {
     }
 
     /**
-     * The test does something at this moment, such as cutting a link between a write and its replication. Called on the
-     * node's own thread, where nothing can wait: no {@code await()}, no client, no advance of the clock. It may break and
-     * heal what it likes, and crash nodes, but start none. What it throws ends the node.
+     * Runs an action at the given moment, for example to cut a link between a write and its replication.
      *
-     * @param moment any but {@link Moment#WITHIN_REPLY}
+     * <p>The action runs on the node's event loop and must not block: it cannot await, use a client or advance the
+     * clock. It may inject and heal faults and crash nodes, but not start them. If it throws, the node crashes.
+     *
+     * @param moment any moment except {@link Moment#WITHIN_REPLY}
      */
     public RequestFault run(Moment moment, Runnable action) {
         Objects.requireNonNull(action, "action");
         Objects.requireNonNull(moment, "moment");
         if (moment == Moment.WITHIN_REPLY) {
-            throw new IllegalArgumentException("moment=WITHIN_REPLY: a reply is cut by what ends with it only");
+            throw new IllegalArgumentException("moment=WITHIN_REPLY is supported only by dropConnection() and crashNode()");
         }
         return plan("action " + text(moment), new Deed.Act(moment.inner(), action));
     }

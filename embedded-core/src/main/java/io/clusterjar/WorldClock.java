@@ -2,15 +2,16 @@ package io.clusterjar;
 
 import io.clusterjar.runtime.ClusterTime;
 import io.clusterjar.time.TimeLimits;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
-/** The clock of a deployment, on the time of its world. */
+/** The {@link ClusterClock} of a deployment, backed by the time of its runtime. */
 final class WorldClock implements ClusterClock {
     private static final double MAX_SPEED = 10_000;
-    /** Who asks a real server to be an hour older does not mean to wait for it. */
+    /** The longest advance with real servers, where the call has to wait in real time. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
 
     private final RedisDeployment deployment;
@@ -46,10 +47,10 @@ final class WorldClock implements ClusterClock {
         return deployment.isReal() ? pass(condition, atMost) : Behind.ask(() -> time.advanceUntil(condition, atMost));
     }
 
-    /** Lets time pass that nobody can hurry. */
+    /** Waits in real time, because the clocks of real servers cannot be advanced. */
     private boolean pass(BooleanSupplier condition, Duration atMost) {
         if (atMost.compareTo(LONGEST_WAIT) > 0) {
-            throw EngineLimitException.embeddedOnly(atMost + " within less", deployment.engine());
+            throw EngineLimitException.embeddedOnly("Advancing the clock by " + Durations.format(atMost) + " (more than " + Durations.format(LONGEST_WAIT) + ")", deployment.engine());
         }
         return Behind.ask(() -> deployment.launcher().world().await(condition, atMost, Duration.ZERO));
     }
@@ -58,7 +59,7 @@ final class WorldClock implements ClusterClock {
     public Fault speed(double factor) {
         deployment.checkOpen();
         if (!(factor > 0 && factor <= MAX_SPEED)) {
-            throw new IllegalArgumentException("factor=" + factor + " is not more than 0 and at most " + MAX_SPEED);
+            throw new IllegalArgumentException("factor=" + factor + " must be greater than 0 and at most " + MAX_SPEED);
         }
         deployment.requireOurs("speed(..)");
         String description = "cluster time at " + factor + " times real time";
