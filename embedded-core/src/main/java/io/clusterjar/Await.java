@@ -157,7 +157,7 @@ public final class Await {
      * cluster.await().fastForward().until("the cart is back", () -> "book".equals(jedis.get("cart:42")));
      * }</pre>
      *
-     * @param description names the condition in the timeout message
+     * @param description completes the timeout message "Timed out after 60s waiting until ..."
      * @param condition evaluated after every event-loop iteration and ten times per second, or every 50 ms of cluster
      *     time with {@link #fastForward}; an exception counts as false
      * @throws AwaitTimeoutException on timeout; the cause is the exception of the last attempt, if any
@@ -169,7 +169,7 @@ public final class Await {
         Attempts attempts = new Attempts(condition);
         try {
             deployment.checkOpen();
-            held(description, Behind.ask(() -> world().poll(attempts, deadline, longestJump())));
+            held("until " + description, Behind.ask(() -> world().poll(attempts, deadline, longestJump())));
         } catch (AwaitTimeoutException e) {
             throw attempts.explain(e);
         }
@@ -184,7 +184,7 @@ public final class Await {
      */
     public <T extends @Nullable Object> T resultOf(Future<T> future) {
         Objects.requireNonNull(future, "future");
-        until("the result of " + future, future::isDone);
+        until("the result of " + future + " is available", future::isDone);
         try {
             return future.get();
         } catch (ExecutionException e) {
@@ -198,7 +198,7 @@ public final class Await {
     /** Waits for a condition on node state. It is evaluated at safepoints, so it sees a consistent snapshot. */
     void standing(String description, BooleanSupplier condition) {
         deployment.checkOpen();
-        held(description, Behind.ask(() -> world().await(condition, deadline, longestJump())));
+        held("for " + description, Behind.ask(() -> world().await(condition, deadline, longestJump())));
     }
 
     private World world() {
@@ -213,7 +213,7 @@ public final class Await {
         if (!held) {
             String most = longestJump().isZero() ? "" : " (or " + Durations.format(FAST_FORWARD_LIMIT) + " of cluster time)";
             throw new AwaitTimeoutException(
-                    "Timed out after " + Durations.format(deadline) + most + " waiting for " + description + "\n" + deployment.describe());
+                    "Timed out after " + Durations.format(deadline) + most + " waiting " + description + "\n" + deployment.describe());
         }
     }
 
@@ -229,7 +229,7 @@ public final class Await {
      */
     public void untilAsserted(Assertions assertions) {
         Objects.requireNonNull(assertions, "assertions");
-        until("the assertions to pass", () -> {
+        until("the assertions pass", () -> {
             assertions.run();
             return true;
         });

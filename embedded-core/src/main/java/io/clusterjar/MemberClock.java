@@ -3,6 +3,7 @@ package io.clusterjar;
 import io.clusterjar.launch.Machines;
 import io.clusterjar.launch.Member;
 import io.clusterjar.time.TimeLimits;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -33,7 +34,7 @@ final class MemberClock implements NodeClock {
         TimeLimits.checkSize("difference", Objects.requireNonNull(difference, "difference"));
         Machines machines = deployment.launcher().machines();
         NodeFaults faults = deployment.nodeFaults();
-        String description = "skew of " + node.name() + " by " + difference;
+        String description = "skew of " + node.name() + " by " + Durations.format(difference);
         Runnable heal = () -> machines.skew(member, Duration.ZERO);
         return difference.isZero()
                 ? faults.end(NodeFault.Kind.SKEW, node, description, heal)

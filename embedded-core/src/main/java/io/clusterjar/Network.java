@@ -11,6 +11,7 @@ import io.clusterjar.net.virtual.Rules;
 import io.clusterjar.net.virtual.TcpTimes;
 import io.clusterjar.net.virtual.VirtualNetwork;
 import io.clusterjar.timeline.EventKind;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -190,7 +191,7 @@ public final class Network {
         }
         TcpTimes times = TcpTimes.LINUX.withRetries(retries);
         NodeFaults faults = deployment.nodeFaults();
-        String description = "TCP gives up after " + retries + " retries";
+        String description = "TCP timeout after " + retries + " retries";
         Runnable heal = () -> network.times(TcpTimes.LINUX);
         return times.equals(TcpTimes.LINUX)
                 ? faults.end(NodeFault.Kind.TCP_RETRIES, null, description, heal)
@@ -303,7 +304,7 @@ public final class Network {
         public Fault latency(Duration latency, Duration jitter) {
             Objects.requireNonNull(jitter, "jitter");
             Objects.requireNonNull(latency, "latency");
-            return apply(Rules.latency(latency, jitter), "latency " + latency + " +" + jitter);
+            return apply(Rules.latency(latency, jitter), "latency " + Durations.format(latency) + " +" + Durations.format(jitter));
         }
 
         /**
@@ -329,7 +330,7 @@ public final class Network {
         public Fault flaky(Duration up, Duration down) {
             Objects.requireNonNull(down, "down");
             Objects.requireNonNull(up, "up");
-            return apply(Rules.flaky(up, down), "flaky up " + up + " down " + down);
+            return apply(Rules.flaky(up, down), "flaky up " + Durations.format(up) + " down " + Durations.format(down));
         }
 
         /** Resets the connections that are currently open. New connections are unaffected. */

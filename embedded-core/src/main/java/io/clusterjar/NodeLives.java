@@ -71,7 +71,7 @@ final class NodeLives {
     }
 
     private Fault newCrash(ServerNode node, CrashMode mode) {
-        String description = (mode == CrashMode.PROCESS ? "crash of " : "loss of power of ") + node.name();
+        String description = (mode == CrashMode.PROCESS ? "crash of " : "power loss of ") + node.name();
         Runnable restart = () -> begin(node, false);
         if (node.state() == NodeState.DOWN) {
             return new NodeFault(faults, NodeFault.Kind.CRASH, node, description, restart); // already down

@@ -115,7 +115,7 @@ public final class When {
         if (duration.toMillis() < 1) {
             throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be at least 1ms");
         }
-        return plan("delay of " + duration.toMillis() + " ms", new Deed.Delay(duration.toMillis()));
+        return plan("delay of " + Durations.formatMs(duration.toMillis()), new Deed.Delay(duration.toMillis()));
     }
 
     /**
