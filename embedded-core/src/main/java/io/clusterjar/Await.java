@@ -1,8 +1,8 @@
 package io.clusterjar;
 
 import io.clusterjar.runtime.World;
-import io.clusterjar.time.TimeLimits;
 import io.clusterjar.time.Durations;
+import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
@@ -211,9 +211,10 @@ public final class Await {
 
     private void held(String description, boolean held) {
         if (!held) {
-            String most = longestJump().isZero() ? "" : " (or " + Durations.format(FAST_FORWARD_LIMIT) + " of cluster time)";
-            throw new AwaitTimeoutException(
-                    "Timed out after " + Durations.format(deadline) + most + " waiting " + description + "\n" + deployment.describe());
+            String most =
+                    longestJump().isZero() ? "" : " (or " + Durations.format(FAST_FORWARD_LIMIT) + " of cluster time)";
+            throw new AwaitTimeoutException("Timed out after " + Durations.format(deadline) + most + " waiting "
+                    + description + "\n" + deployment.describe());
         }
     }
 

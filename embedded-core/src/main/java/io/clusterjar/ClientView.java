@@ -99,8 +99,8 @@ public final class ClientView implements Endpoint, AutoCloseable {
         if (deployment.launcher().world() instanceof SteppedWorld world) {
             return world.client(name).socket();
         }
-        throw new ClusterjarException(
-                deployment.launcher().name() + " runs in real time, and socket() requires virtual time. Connect to addresses() instead.");
+        throw new ClusterjarException(deployment.launcher().name()
+                + " runs in real time, and socket() requires virtual time. Connect to addresses() instead.");
     }
 
     /**

@@ -2,8 +2,8 @@ package io.clusterjar;
 
 import io.clusterjar.launch.Machines;
 import io.clusterjar.launch.Member;
-import io.clusterjar.time.TimeLimits;
 import io.clusterjar.time.Durations;
+import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

@@ -10,8 +10,8 @@ import io.clusterjar.net.virtual.Rule;
 import io.clusterjar.net.virtual.Rules;
 import io.clusterjar.net.virtual.TcpTimes;
 import io.clusterjar.net.virtual.VirtualNetwork;
-import io.clusterjar.timeline.EventKind;
 import io.clusterjar.time.Durations;
+import io.clusterjar.timeline.EventKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -304,7 +304,9 @@ public final class Network {
         public Fault latency(Duration latency, Duration jitter) {
             Objects.requireNonNull(jitter, "jitter");
             Objects.requireNonNull(latency, "latency");
-            return apply(Rules.latency(latency, jitter), "latency " + Durations.format(latency) + " +" + Durations.format(jitter));
+            return apply(
+                    Rules.latency(latency, jitter),
+                    "latency " + Durations.format(latency) + " +" + Durations.format(jitter));
         }
 
         /**

@@ -3,8 +3,8 @@ package io.clusterjar;
 import io.clusterjar.launch.Launcher;
 import io.clusterjar.launch.Machines;
 import io.clusterjar.launch.Member;
-import io.clusterjar.time.TimeLimits;
 import io.clusterjar.time.Durations;
+import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.util.Objects;
 

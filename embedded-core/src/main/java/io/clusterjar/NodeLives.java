@@ -1,8 +1,8 @@
 package io.clusterjar;
 
 import io.clusterjar.launch.Launcher;
-import io.clusterjar.time.TimeLimits;
 import io.clusterjar.time.Durations;
+import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 
 /** Starts, stops, pauses and crashes nodes, and registers the corresponding faults. */

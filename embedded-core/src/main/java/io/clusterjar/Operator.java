@@ -26,8 +26,8 @@ final class Operator {
     /** Adds a replica of {@code master}, or a new master if it is null. */
     ClusterNode add(@Nullable ClusterNode master) {
         if (cluster.nodes().size() >= EmbeddedClusterBuilder.MAX_NODES) {
-            throw new ClusterjarException(
-                    "Cannot add a node: the cluster already has the maximum of " + EmbeddedClusterBuilder.MAX_NODES + " nodes");
+            throw new ClusterjarException("Cannot add a node: the cluster already has the maximum of "
+                    + EmbeddedClusterBuilder.MAX_NODES + " nodes");
         }
         if (master != null) {
             requireTime("synchronise a replica");
@@ -46,7 +46,8 @@ final class Operator {
             cluster.lookWhoIsThere();
         });
         if (master != null) {
-            cluster.await().standing(added[0].name() + " to be in sync with " + master.name(), () -> isInSync(added[0]));
+            cluster.await()
+                    .standing(added[0].name() + " to be in sync with " + master.name(), () -> isInSync(added[0]));
             cluster.announce();
         }
         return added[0];
@@ -108,8 +109,10 @@ final class Operator {
             cluster.lookWhoIsThere();
         });
         cluster.heldFor(node).forEach(Resharding::callOff);
-        cluster.await().standing("the replicas of " + node.name() + " to be in sync with their new masters", () -> orphans.stream()
-                .allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
+        cluster.await()
+                .standing(
+                        "the replicas of " + node.name() + " to be in sync with their new masters",
+                        () -> orphans.stream().allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
         cluster.announce();
     }
 
@@ -188,7 +191,8 @@ final class Operator {
             ClusterNode master = masters.get(i);
             shares[i] = weights.getOrDefault(master, 1.0);
             if (!(shares[i] >= 0) || Double.isInfinite(shares[i])) {
-                throw new IllegalArgumentException("weight=" + shares[i] + " of " + master + " must be finite and at least 0");
+                throw new IllegalArgumentException(
+                        "weight=" + shares[i] + " of " + master + " must be finite and at least 0");
             }
             any |= shares[i] > 0;
         }
@@ -196,7 +200,8 @@ final class Operator {
             throw new IllegalArgumentException("weights contains " + node + ", which is not a running master");
         });
         if (!any) {
-            throw new IllegalArgumentException("weights=" + weights + " must give at least one master a positive weight");
+            throw new IllegalArgumentException(
+                    "weights=" + weights + " must give at least one master a positive weight");
         }
         return move(masters, SlotShares.balance(slotsOf(masters), shares), hears);
     }

@@ -60,8 +60,8 @@ public final class RequestPattern {
         Set<String> names = new LinkedHashSet<>(Arrays.asList(others));
         names.add(name);
         if (names.contains(null) || names.stream().anyMatch(String::isBlank)) {
-            throw new IllegalArgumentException(
-                    "name=" + name + " with others=" + Arrays.toString(others) + " must not contain a null or blank command");
+            throw new IllegalArgumentException("name=" + name + " with others=" + Arrays.toString(others)
+                    + " must not contain a null or blank command");
         }
         return ANY.with(RequestFilter.ANY.commands(names));
     }

@@ -127,7 +127,8 @@ public final class Reshard {
             for (int slot : slots) {
                 ClusterNode owner = cluster.masterOfSlot(slot);
                 if (!sources.isEmpty() && !sources.contains(owner)) {
-                    throw new IllegalArgumentException("slot=" + slot + " is owned by " + owner + ", which is not one of the sources " + sources);
+                    throw new IllegalArgumentException(
+                            "slot=" + slot + " is owned by " + owner + ", which is not one of the sources " + sources);
                 }
             }
             return slots;

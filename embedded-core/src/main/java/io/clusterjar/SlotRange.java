@@ -18,8 +18,8 @@ public record SlotRange(int first, int last) {
      */
     public SlotRange {
         if (first < 0 || last < first || last >= Slots.COUNT) {
-            throw new IllegalArgumentException(
-                    "first=" + first + " last=" + last + " must be an ascending range within 0 to " + (Slots.COUNT - 1));
+            throw new IllegalArgumentException("first=" + first + " last=" + last
+                    + " must be an ascending range within 0 to " + (Slots.COUNT - 1));
         }
     }
 

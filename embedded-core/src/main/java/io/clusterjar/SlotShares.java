@@ -18,7 +18,8 @@ final class SlotShares {
     static List<Integer> take(List<SlotSet> owned, int count) {
         int total = owned.stream().mapToInt(SlotSet::count).sum();
         if (count > total) {
-            throw new IllegalArgumentException("slots=" + count + " exceeds the " + total + " slots that the sources own");
+            throw new IllegalArgumentException(
+                    "slots=" + count + " exceeds the " + total + " slots that the sources own");
         }
         List<SlotSet> sources = owned.stream()
                 .sorted(Comparator.comparingInt(SlotSet::count).reversed())

@@ -108,9 +108,10 @@ final class StrayKeys {
                     && !node.isRunning()
                     && cluster.query(
                             () -> inside(owner).slotsLeftWith(node.id()).get(move.slot()))) {
-                throw new ClusterjarException(node.name() + " is " + node.condition() + " and may hold the only copy of keys in slot "
-                        + move.slot() + ". Restart or resume it, or wait for a failover.\n"
-                        + cluster.describe());
+                throw new ClusterjarException(
+                        node.name() + " is " + node.condition() + " and may hold the only copy of keys in slot "
+                                + move.slot() + ". Restart or resume it, or wait for a failover.\n"
+                                + cluster.describe());
             }
         }
     }

@@ -6,8 +6,8 @@ import io.clusterjar.net.virtual.Endpoints;
 import io.clusterjar.net.virtual.Links;
 import io.clusterjar.requests.Deed;
 import io.clusterjar.requests.RequestFilter;
-import io.clusterjar.time.TimeLimits;
 import io.clusterjar.time.Durations;
+import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
@@ -81,8 +81,8 @@ public final class When {
     public RequestFault answerError(String error) {
         Objects.requireNonNull(error, "error");
         if (!error.matches("[A-Z]+( [^\r\n]*)?")) {
-            throw new IllegalArgumentException(
-                    "error=" + error + " must be one line that starts with an upper-case code, such as \"ERR no such thing\"");
+            throw new IllegalArgumentException("error=" + error
+                    + " must be one line that starts with an upper-case code, such as \"ERR no such thing\"");
         }
         return plan("\"" + error + "\"", new Deed.Refuse(error));
     }
@@ -150,7 +150,8 @@ public final class When {
         Objects.requireNonNull(action, "action");
         Objects.requireNonNull(moment, "moment");
         if (moment == Moment.WITHIN_REPLY) {
-            throw new IllegalArgumentException("moment=WITHIN_REPLY is supported only by dropConnection() and crashNode()");
+            throw new IllegalArgumentException(
+                    "moment=WITHIN_REPLY is supported only by dropConnection() and crashNode()");
         }
         return plan("action " + text(moment), new Deed.Act(moment.inner(), action));
     }

@@ -1,8 +1,8 @@
 package io.clusterjar;
 
 import io.clusterjar.runtime.ClusterTime;
-import io.clusterjar.time.TimeLimits;
 import io.clusterjar.time.Durations;
+import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -50,7 +50,10 @@ final class WorldClock implements ClusterClock {
     /** Waits in real time, because the clocks of real servers cannot be advanced. */
     private boolean pass(BooleanSupplier condition, Duration atMost) {
         if (atMost.compareTo(LONGEST_WAIT) > 0) {
-            throw EngineLimitException.embeddedOnly("Advancing the clock by " + Durations.format(atMost) + " (more than " + Durations.format(LONGEST_WAIT) + ")", deployment.engine());
+            throw EngineLimitException.embeddedOnly(
+                    "Advancing the clock by " + Durations.format(atMost) + " (more than "
+                            + Durations.format(LONGEST_WAIT) + ")",
+                    deployment.engine());
         }
         return Behind.ask(() -> deployment.launcher().world().await(condition, atMost, Duration.ZERO));
     }

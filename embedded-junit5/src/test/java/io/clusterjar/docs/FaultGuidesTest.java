@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.clusterjar.BusMessageType;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.Cut;
@@ -35,7 +36,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 @SuppressWarnings("try") // the faults are only closed
 class FaultGuidesTest {
     @Test
-    void shouldFailOverWhenMasterIsIsolated(EmbeddedCluster cluster, @Master("cart:42") ClusterNode master, @Replica("cart:42") ClusterNode replica) {
+    void shouldFailOverWhenMasterIsIsolated(
+            EmbeddedCluster cluster, @Master("cart:42") ClusterNode master, @Replica("cart:42") ClusterNode replica) {
         try (Fault isolation = cluster.network().isolate(master)) {
             cluster.await().fastForward().masterOf("cart:42").is(replica);
             assertTrue(master.isMaster()); // split brain: the old master has not noticed
@@ -44,11 +46,16 @@ class FaultGuidesTest {
     }
 
     @Test
-    void shouldServeStaleReadsWhenReplicationIsCutOneWay(EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master, @Replica("cart:42") ClusterNode replica) {
+    void shouldServeStaleReadsWhenReplicationIsCutOneWay(
+            EmbeddedCluster cluster,
+            RedisClusterClient jedis,
+            @Master("cart:42") ClusterNode master,
+            @Replica("cart:42") ClusterNode replica) {
         jedis.set("cart:42", "book");
         cluster.await().replicated();
 
-        Fault cut = cluster.network().partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION).oneWay());
+        Fault cut = cluster.network()
+                .partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION).oneWay());
         jedis.set("cart:42", "pen");
         cluster.clock().advance(Duration.ofSeconds(5));
         assertEquals("book", replica.execute("GET", "cart:42"));
@@ -59,7 +66,11 @@ class FaultGuidesTest {
     }
 
     @Test
-    void shouldDelayReplicationWhenLinkIsSlow(EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master, @Replica("cart:42") ClusterNode replica) {
+    void shouldDelayReplicationWhenLinkIsSlow(
+            EmbeddedCluster cluster,
+            RedisClusterClient jedis,
+            @Master("cart:42") ClusterNode master,
+            @Replica("cart:42") ClusterNode replica) {
         cluster.network().link(master, replica).on(Plane.REPLICATION).latency(Duration.ofSeconds(10));
         jedis.set("cart:42", "book");
         assertNull(replica.execute("GET", "cart:42"));
@@ -69,8 +80,12 @@ class FaultGuidesTest {
     }
 
     @Test
-    void shouldDelayElectionWhenVotesAreHeld(EmbeddedCluster cluster, @Master("cart:42") ClusterNode master, @Replica("cart:42") ClusterNode replica) {
-        try (HeldMessages votes = cluster.network().messages(BusMessageType.FAILOVER_AUTH_ACK).to(replica).hold()) {
+    void shouldDelayElectionWhenVotesAreHeld(
+            EmbeddedCluster cluster, @Master("cart:42") ClusterNode master, @Replica("cart:42") ClusterNode replica) {
+        try (HeldMessages votes = cluster.network()
+                .messages(BusMessageType.FAILOVER_AUTH_ACK)
+                .to(replica)
+                .hold()) {
             master.crash();
             assertTrue(cluster.clock().advanceUntil(() -> votes.held() == 2, Duration.ofMinutes(1)));
             assertFalse(replica.isMaster());
@@ -79,7 +94,11 @@ class FaultGuidesTest {
     }
 
     @Test
-    void shouldLoseWriteWhenClientIsOnMinoritySide(EmbeddedCluster cluster, @View("z1") RedisClusterClient minority, @Master("cart:42") ClusterNode master, @Replica("cart:42") ClusterNode replica) {
+    void shouldLoseWriteWhenClientIsOnMinoritySide(
+            EmbeddedCluster cluster,
+            @View("z1") RedisClusterClient minority,
+            @Master("cart:42") ClusterNode master,
+            @Replica("cart:42") ClusterNode replica) {
         cluster.clientView("z1").placeWith(master);
         try (Fault isolation = cluster.network().isolate(master)) {
             assertEquals("OK", minority.set("cart:42", "book")); // acknowledged by the isolated master
@@ -90,7 +109,11 @@ class FaultGuidesTest {
     }
 
     @Test
-    void shouldKeepDataWhenMasterCrashes(EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master, @Replica("cart:42") ClusterNode replica) {
+    void shouldKeepDataWhenMasterCrashes(
+            EmbeddedCluster cluster,
+            RedisClusterClient jedis,
+            @Master("cart:42") ClusterNode master,
+            @Replica("cart:42") ClusterNode replica) {
         jedis.set("cart:42", "book");
         cluster.await().replicated();
 
@@ -120,7 +143,8 @@ class FaultGuidesTest {
     }
 
     @Test
-    void shouldRecordRequestsWhenJournalIsOpen(EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master) {
+    void shouldRecordRequestsWhenJournalIsOpen(
+            EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master) {
         try (Journal journal = cluster.journal()) {
             jedis.get("cart:42");
 
@@ -155,7 +179,8 @@ class FaultGuidesTest {
     }
 
     @Test
-    void shouldRetryAssertionsWhenMasterCrashes(EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master) {
+    void shouldRetryAssertionsWhenMasterCrashes(
+            EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master) {
         jedis.set("cart:42", "book");
         cluster.await().replicated();
         master.crash();
@@ -180,7 +205,8 @@ class FaultGuidesTest {
     }
 
     @Test
-    void shouldKeepDataWhenMasterIsReplaced(EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master) {
+    void shouldKeepDataWhenMasterIsReplaced(
+            EmbeddedCluster cluster, RedisClusterClient jedis, @Master("cart:42") ClusterNode master) {
         jedis.set("cart:42", "book");
 
         ClusterNode added = cluster.addMaster();
