@@ -61,7 +61,7 @@ class AwaitTest {
                             .equals("PONG")))
                     .isInstanceOf(AwaitTimeoutException.class)
                     .hasMessageContaining("JedisConnectionException")
-                    .hasMessageContaining("awaited, but not within PT0.05S: it answers")
+                    .hasMessageContaining("Timed out after 50ms waiting until it answers")
                     .hasCauseInstanceOf(JedisConnectionException.class);
 
             AtomicInteger attempts = new AtomicInteger();
@@ -98,7 +98,7 @@ class AwaitTest {
                             throw new IOException("never");
                         }))
                 .hasMessageContaining("java.io.IOException: never")
-                .hasMessageContaining("awaited, but not within PT0.05S or PT1H of cluster time: it comes");
+                .hasMessageContaining("Timed out after 50ms (or 1h of cluster time) waiting until it comes");
     }
 
     @Test
@@ -107,7 +107,7 @@ class AwaitTest {
                     throw new InterruptedException();
                 }))
                 .isInstanceOf(ClusterjarException.class)
-                .hasMessage("Interrupted while waiting for the nodes");
+                .hasMessage("Interrupted while waiting for a condition");
         assertThat(Thread.interrupted()).isTrue();
     }
 
@@ -129,7 +129,7 @@ class AwaitTest {
                 .withMessageContaining("lost");
         assertThatThrownBy(() -> redis.await().atMost(Duration.ofMillis(50)).resultOf(new CompletableFuture<String>()))
                 .isInstanceOf(AwaitTimeoutException.class)
-                .hasMessageContaining("awaited, but not within PT0.05S: the result of");
+                .hasMessageContaining("Timed out after 50ms waiting until the result of");
     }
 
     @Test

@@ -36,22 +36,22 @@ class FaultFamilyTest {
                         .isolate(each.node(0))),
                 new Deed("(reset)", each -> each.network().isolate(each.node(0), Cut.RESET.on(Plane.BUS))),
                 new Deed("partition of", each -> each.network().partition(each.node(0), each.node(1))),
-                new Deed("latency PT0.001S", each -> each.network().allLinks().latency(Duration.ofMillis(1))),
+                new Deed("latency 1ms", each -> each.network().allLinks().latency(Duration.ofMillis(1))),
                 new Deed(
                         "hold PING",
                         each -> each.network().messages(BusMessageType.PING).hold()),
                 new Deed(
                         "drop PING",
                         each -> each.network().messages(BusMessageType.PING).drop()),
-                new Deed("TCP gives up after 3 retries", each -> each.network().tcpRetries(3)),
+                new Deed("TCP timeout after 3 retries", each -> each.network().tcpRetries(3)),
                 new Deed("pause of node-1", each -> each.node(0).pause()),
                 new Deed("pause of node-1", each -> each.node(0).pause(Duration.ofHours(1))),
                 new Deed("crash of node-1", each -> each.node(0).crash()),
-                new Deed("loss of power of node-1", each -> each.node(0).crash(CrashMode.POWER_LOSS)),
+                new Deed("power loss of node-1", each -> each.node(0).crash(CrashMode.POWER_LOSS)),
                 new Deed("failing fsync of node-2", each -> each.node(1).disk().failFsync()),
                 new Deed("full disk of node-2", each -> each.node(1).disk().full()),
                 new Deed("slow disk of node-2", each -> each.node(1).disk().slow(Duration.ofMillis(1))),
-                new Deed("skew of node-1 by PT5H", each -> each.node(0).clock().skew(Duration.ofHours(5))),
+                new Deed("skew of node-1 by 5h", each -> each.node(0).clock().skew(Duration.ofHours(5))),
                 new Deed(
                         "drift of node-1 at rate 1.5",
                         each -> each.node(0).clock().drift(1.5)),
@@ -216,14 +216,14 @@ class FaultFamilyTest {
                 .withMessageContaining("node-1 is on both sides");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.network().isolate())
-                .withMessageContaining("names nobody");
+                .withMessageContaining("must name at least one endpoint");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.clientView("node-1"))
-                .withMessage("name=node-1 is a node's");
+                .withMessage("name=node-1 is already the name of a node");
         for (String everybody : List.of("clients", "in-jvm")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> cluster.clientView(everybody))
-                    .withMessage("name=" + everybody + " is what clients without a view go by");
+                    .withMessage("name=" + everybody + " is reserved for clients without a view");
         }
     }
 

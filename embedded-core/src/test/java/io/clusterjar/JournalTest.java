@@ -91,7 +91,7 @@ class JournalTest {
             assertThat(waiting.isWaiting()).isTrue();
             assertThat(journal.waiting()).containsExactly(waiting);
             assertThat(waiting.replyKind()).isEqualTo(ReplyKind.NONE);
-            assertThat(waiting.toString()).contains("worker#", "BLPOP cart:42 0 -> waits for ");
+            assertThat(waiting.toString()).contains("worker#", "BLPOP cart:42 0 -> pending for ");
             assertThat(journal.requests(command("BLPOP"))).isEmpty();
             assertThat(journal.received(command("BLPOP").key(KEY))).hasSize(1);
             assertThat(journal.received(command("BLPOP").nth(2))).isEmpty();

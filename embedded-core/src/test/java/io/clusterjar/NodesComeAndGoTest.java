@@ -102,7 +102,8 @@ class NodesComeAndGoTest {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(2).start()) {
             cluster.clock().freeze();
             ClusterNode master = cluster.addMaster();
-            assertThatThrownBy(() -> cluster.addReplica(master)).hasMessageStartingWith("the clock is frozen");
+            assertThatThrownBy(() -> cluster.addReplica(master))
+                    .hasMessageStartingWith("Cannot synchronise a replica while the clock is frozen");
             cluster.reshard(100).to(master);
             cluster.removeNode(master);
             cluster.clock().unfreeze();
@@ -212,7 +213,7 @@ class NodesComeAndGoTest {
             dead.crash();
             assertThatThrownBy(() -> cluster.removeNode(dead))
                     .isInstanceOf(ClusterjarException.class)
-                    .hasMessageContaining("slots are its own that nobody has taken");
+                    .hasMessageContaining("still owns or imports slots");
             assertThatThrownBy(() -> cluster.removeNode(cluster.node(1)))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("is the last master");

@@ -231,9 +231,9 @@ abstract class PlannedRequestsTest {
         assertThatThrownBy(() -> command("GET").fromClient("")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> cluster.when(command("GETT")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("command=GETT is none that is known here; did you mean GET?");
+                .hasMessage("command=GETT is not a known command; did you mean GET?");
         assertThatThrownBy(() -> cluster.when(command("CONFIG GETT").nth(2)))
-                .hasMessage("command=CONFIG GETT is none that is known here; did you mean CONFIG GET?");
+                .hasMessage("command=CONFIG GETT is not a known command; did you mean CONFIG GET?");
         cluster.when(command("HEXPIRE", "XACKDEL", "config get", "ft.search"))
                 .answerOk()
                 .close(); // newer, known, of a module

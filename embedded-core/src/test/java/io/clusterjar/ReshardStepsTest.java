@@ -119,12 +119,12 @@ class ReshardStepsTest {
     void shouldTellWhereItStandsAndRefuseToGoBack() {
         Resharding held = cluster.reshard(A).to(target, ReshardStep.OPENED);
         assertThat(cluster.faults())
-                .containsExactly("slot " + slot + " on the way to " + target.name() + ": open, no key has moved");
+                .containsExactly("slot " + slot + " migrating to " + target.name() + ": open, no key has moved");
         held.advanceTo(ReshardStep.ALL_MOVED);
         assertThat(held.step()).isEqualTo(ReshardStep.ALL_MOVED);
         assertThatThrownBy(() -> held.advanceTo(ReshardStep.HALF_MOVED))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("next=HALF_MOVED: they stand at ALL_MOVED already");
+                .hasMessage("next=HALF_MOVED must be later than the current step ALL_MOVED");
         assertThat(cluster.isConverged()).isFalse();
 
         cluster.healAll();
@@ -132,7 +132,8 @@ class ReshardStepsTest {
         assertThat(held.isActive()).isFalse();
         assertThat(cluster.faults()).isEmpty();
         assertThat(cluster.masterOf(A)).isSameAs(target);
-        assertThatThrownBy(() -> held.advanceTo(ReshardStep.TAKEN)).hasMessageEndingWith("is over");
+        assertThatThrownBy(() -> held.advanceTo(ReshardStep.TAKEN))
+                .hasMessageStartingWith("The migration has already ended");
     }
 
     @Test
@@ -153,7 +154,7 @@ class ReshardStepsTest {
         target.pause();
         assertThatThrownBy(held::close)
                 .isInstanceOf(ClusterjarException.class)
-                .hasMessageStartingWith(target.name() + " is paused, and slots move between running masters");
+                .hasMessageStartingWith(target.name() + " is paused; slots can only migrate between running masters");
         target.resume();
         held.close();
         assertThat(told(target, "GET", A)).isEqualTo("1");
@@ -267,7 +268,7 @@ class ReshardStepsTest {
 
         assertThatThrownBy(() -> cluster.reshard(A).to(source))
                 .isInstanceOf(ClusterjarException.class)
-                .hasMessageStartingWith(target.name() + " is down, and may have keys of slot " + slot);
+                .hasMessageStartingWith(target.name() + " is down and may hold the only copy of keys in slot " + slot);
     }
 
     @Test
@@ -278,7 +279,7 @@ class ReshardStepsTest {
         target.crash();
         assertThatThrownBy(() -> cluster.reshard(A).to(third))
                 .isInstanceOf(ClusterjarException.class)
-                .hasMessageStartingWith(target.name() + " is down, and may have keys of slot " + slot);
+                .hasMessageStartingWith(target.name() + " is down and may hold the only copy of keys in slot " + slot);
 
         cluster.await().fastForward().masterOfSlot(other).isNot(target);
         cluster.reshard(A).to(third);
@@ -318,7 +319,8 @@ class ReshardStepsTest {
         assertThatThrownBy(() -> cluster.reshard(0)).hasMessage("slots=0 is not within 1 to 16384");
         assertThatThrownBy(() -> cluster.reshard(A).to(replica)).hasMessageContaining("is a replica");
         assertThatThrownBy(() -> cluster.reshard(A).from(third).to(target)).hasMessageContaining("but of " + source);
-        assertThatThrownBy(() -> cluster.reshard(5).from(target).to(target)).hasMessageContaining("those who give");
+        assertThatThrownBy(() -> cluster.reshard(5).from(target).to(target))
+                .hasMessageContaining("must not also be a source");
         assertThatThrownBy(() -> cluster.reshard(16_000).from(source).to(target))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("slots=16000");
