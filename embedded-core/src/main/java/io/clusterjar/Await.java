@@ -122,7 +122,7 @@ public final class Await {
      * without cluster mode is OK while it is running.
      */
     public void clusterOk() {
-        standing("cluster_state:ok on every running node", deployment::clusterOk);
+        waitFor("cluster_state:ok on every running node", deployment::clusterOk);
     }
 
     /**
@@ -137,7 +137,7 @@ public final class Await {
      * {@code masterOf(key).isNot(master)} to wait for the failover of an isolated master.
      */
     public void converged() {
-        standing("the deployment to converge", deployment::converged);
+        waitFor("the deployment to converge", deployment::converged);
     }
 
     /**
@@ -146,7 +146,7 @@ public final class Await {
      * masters as well. To ensure that a write survives a failover, call this before stopping the master.
      */
     public void replicated() {
-        standing("the replicas to catch up", deployment::runningAndReplicated);
+        waitFor("the replicas to catch up", deployment::runningAndReplicated);
     }
 
     /**
@@ -197,8 +197,16 @@ public final class Await {
 
     /** Waits for a condition on node state. It is evaluated at safepoints, so it sees a consistent snapshot. */
     void standing(String description, BooleanSupplier condition) {
+        waitAtSafepoints("until " + description, condition);
+    }
+
+    private void waitFor(String description, BooleanSupplier condition) {
+        waitAtSafepoints("for " + description, condition);
+    }
+
+    private void waitAtSafepoints(String description, BooleanSupplier condition) {
         deployment.checkOpen();
-        held("for " + description, Behind.ask(() -> world().await(condition, deadline, longestJump())));
+        held(description, Behind.ask(() -> world().await(condition, deadline, longestJump())));
     }
 
     private World world() {
@@ -287,7 +295,7 @@ public final class Await {
 
         private ClusterNode found(String description, java.util.function.Predicate<ClusterNode> wanted) {
             AtomicReference<@Nullable ClusterNode> found = new AtomicReference<>();
-            standing(description, () -> {
+            waitFor(description, () -> {
                 ClusterNode node = master.get();
                 found.set(node);
                 return node != null && wanted.test(node);
@@ -306,46 +314,46 @@ public final class Await {
 
         /** Waits until the node is running. */
         public void isRunning() {
-            standing(node.name() + " to be running", node::isRunning);
+            waitFor(node.name() + " to be running", node::isRunning);
         }
 
         /** Waits until the node has crashed or stopped. */
         public void isDown() {
-            standing(node.name() + " to be down", () -> node.state() == NodeState.DOWN);
+            waitFor(node.name() + " to be down", () -> node.state() == NodeState.DOWN);
         }
 
         /** Waits until the node is a running master. */
         public void isMaster() {
-            standing(node.name() + " to be a master", () -> node.isRunning() && node.role() == NodeRole.MASTER);
+            waitFor(node.name() + " to be a master", () -> node.isRunning() && node.role() == NodeRole.MASTER);
         }
 
         /** Waits until the node is a running replica. */
         public void isReplica() {
-            standing(node.name() + " to be a replica", () -> node.isRunning() && node.role() == NodeRole.REPLICA);
+            waitFor(node.name() + " to be a replica", () -> node.isRunning() && node.role() == NodeRole.REPLICA);
         }
 
         /** Waits until the node is a replica of {@code master} and its replication link is up. */
         public void isReplicaOf(ClusterNode master) {
             ClusterNode.requireIn(deployment, "master", master);
-            standing(
+            waitFor(
                     node.name() + " to be a replica of " + master.name(),
                     () -> node.isRunning() && node.isLinkedTo(master));
         }
 
         /** Waits until the node reports {@code cluster_state:ok}. */
         public void isClusterOk() {
-            standing(node.name() + " to report cluster_state:ok", () -> node.isRunning() && node.isClusterOk());
+            waitFor(node.name() + " to report cluster_state:ok", () -> node.isRunning() && node.isClusterOk());
         }
 
         /** Waits until the node reports {@code cluster_state:fail}. */
         public void isClusterDown() {
-            standing(node.name() + " to report cluster_state:fail", () -> node.isRunning() && !node.isClusterOk());
+            waitFor(node.name() + " to report cluster_state:fail", () -> node.isRunning() && !node.isClusterOk());
         }
 
         /** Waits until the node marks {@code other} as {@code FAIL}. */
         public void seesFailed(ClusterNode other) {
             ClusterNode.requireIn(deployment, "other", other);
-            standing(
+            waitFor(
                     node.name() + " to mark " + other.name() + " as FAIL",
                     () -> node.isRunning() && node.seesFailed(other));
         }

@@ -47,7 +47,7 @@ final class Operator {
         });
         if (master != null) {
             cluster.await()
-                    .standing(added[0].name() + " to be in sync with " + master.name(), () -> isInSync(added[0]));
+                    .standing(added[0].name() + " is in sync with " + master.name(), () -> isInSync(added[0]));
             cluster.announce();
         }
         return added[0];
@@ -111,7 +111,7 @@ final class Operator {
         cluster.heldFor(node).forEach(Resharding::callOff);
         cluster.await()
                 .standing(
-                        "the replicas of " + node.name() + " to be in sync with their new masters",
+                        "the replicas of " + node.name() + " are in sync with their new masters",
                         () -> orphans.stream().allMatch(orphan -> !orphan.isRunning() || isInSync(orphan)));
         cluster.announce();
     }
