@@ -46,8 +46,7 @@ final class Operator {
             cluster.lookWhoIsThere();
         });
         if (master != null) {
-            cluster.await()
-                    .standing(added[0].name() + " is in sync with " + master.name(), () -> isInSync(added[0]));
+            cluster.await().standing(added[0].name() + " is in sync with " + master.name(), () -> isInSync(added[0]));
             cluster.announce();
         }
         return added[0];

@@ -93,9 +93,11 @@ public final class Timeline {
      * recording began.
      *
      * <pre>
-     * {"kind":"recording","version":1,"name":"clusterjar","seed":"7","startedMs":1704067200000,"endedAt":21500000000,"forgotten":0}
+     * {"kind":"recording","version":1,"name":"clusterjar","seed":"7","startedMs":1704067200000,
+     *  "endedAt":21500000000,"forgotten":0}
      * {"kind":"lane","lane":"node-1","type":"node","address":"127.0.0.1:7000","id":"40 hex digits"}
-     * {"kind":"fault","fault":1,"what":"isolation of ...","t":2000000000,"ended":9000000000,"from":["node-2"],"toAllBut":["node-2"],
+     * {"kind":"fault","fault":1,"what":"isolation of ...","t":2000000000,"ended":9000000000,
+     *  "from":["node-2"],"toAllBut":["node-2"],
      *  "planes":["client","bus","replication"],"bothWays":1,"stopped":74,
      *  "links":[{"from":"node-2","to":"node-6","plane":"bus","stopped":5}]}
      * {"kind":"packets","lane":"node-1","ping":39,"pong":42,"auth-ack":1}

@@ -318,7 +318,8 @@ class ReshardStepsTest {
         ClusterNode replica = cluster.replicasOf(source).get(0);
         assertThatThrownBy(() -> cluster.reshard(0)).hasMessage("slots=0 is not within 1 to 16384");
         assertThatThrownBy(() -> cluster.reshard(A).to(replica)).hasMessageContaining("is a replica");
-        assertThatThrownBy(() -> cluster.reshard(A).from(third).to(target)).hasMessageContaining("but of " + source);
+        assertThatThrownBy(() -> cluster.reshard(A).from(third).to(target))
+                .hasMessageContaining("is owned by " + source);
         assertThatThrownBy(() -> cluster.reshard(5).from(target).to(target))
                 .hasMessageContaining("must not also be a source");
         assertThatThrownBy(() -> cluster.reshard(16_000).from(source).to(target))
