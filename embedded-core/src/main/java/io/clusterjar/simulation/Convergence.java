@@ -6,14 +6,15 @@ import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
 import io.clusterjar.launch.Member;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of each run, when everything works again: within a bounded time all nodes agree who owns which slot, masters
- * have epochs of their own, and every replica holds what its master holds.
+ * The final phase of a run. Within a time limit, all nodes must agree on slot ownership, masters must have distinct
+ * epochs, and replicas must have the same data as their masters.
  */
 final class Convergence {
     private static final String NAME = "converges";
@@ -32,7 +33,10 @@ final class Convergence {
         String missing = missing();
         while (missing != null && !run.isBroken()) {
             if (waited.compareTo(limit) >= 0) {
-                run.fail(NAME, "not within " + limit.toMillis() + " ms of healing: " + missing);
+                run.fail(
+                        NAME,
+                        "the deployment did not converge within " + Durations.format(limit) + " of healing: "
+                                + missing);
                 return;
             }
             run.pass(STEP);
@@ -44,16 +48,16 @@ final class Convergence {
     private @Nullable String missing() {
         RedisDeployment deployment = run.deployment();
         if (!run.unmended().isEmpty()) {
-            return "still under way: " + run.unmended();
+            return "faults are still being repaired: " + run.unmended();
         }
         for (ServerNode node : deployment.servers()) {
             if (!node.isRunning()) {
-                return node + " does not run"; // it sleeps off what its slow disk took, or has just ended itself
+                return node + " is not running"; // blocked on a slow disk, or has just exited
             }
         }
         if (!deployment.isConverged()) {
             return (deployment instanceof EmbeddedCluster ? "the nodes do not agree on the slots, or " : "")
-                    + "replicas lack something of their masters";
+                    + "replicas are behind their masters";
         }
         Map<Long, ClusterNode> epochs = new LinkedHashMap<>();
         for (ClusterNode master : deployment.masters()) {
@@ -65,7 +69,7 @@ final class Convergence {
         for (ClusterNode node : deployment.nodes()) {
             ClusterNode master = node.master().orElse(null);
             if (master != null && !digest(node).equals(digest(master))) {
-                return node + " holds other data than its master " + master;
+                return node + " has different data from its master " + master;
             }
         }
         return null;

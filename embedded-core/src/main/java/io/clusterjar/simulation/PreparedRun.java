@@ -7,8 +7,8 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run whose cluster stands, and of which nothing has happened yet: for those who build a test around a run. The
- * thread that prepared it owns it, plays it and closes it.
+ * A run whose deployment has started, but whose faults and workload have not. Intended for test framework integrations.
+ * Prepare, play and close it on the same thread.
  *
  * <pre>{@code
  * try (PreparedRun prepared = simulation.prepare(17)) {
@@ -33,7 +33,7 @@ public final class PreparedRun implements AutoCloseable {
         return of(settings, seed, plan, null);
     }
 
-    /** @param expected the line that the run is to do again, if there is one */
+    /** @param expected the line being replayed, if any */
     static PreparedRun of(SimulationSettings settings, long seed, FaultPlan plan, @Nullable ReplayLine expected) {
         plan.check(settings.topology());
         RedisDeployment deployment = settings.spec.startStepped(seed);
@@ -46,25 +46,25 @@ public final class PreparedRun implements AutoCloseable {
         }
     }
 
-    /** The run. Its clients may be used before it is played; they let time pass then. */
+    /** Returns the run. Its clients may be used before {@link #play}; their calls advance virtual time. */
     public Run run() {
         return run;
     }
 
     /**
-     * Lets the faults come, with this workload in place of the simulation's own, to the end of the run. Once.
+     * Executes the run to its end, with this workload instead of the simulation's own.
      *
-     * @throws IllegalStateException when it has been played
+     * @throws IllegalStateException if called more than once
      */
     public SeedResult play(Workload workload) {
         if (played) {
-            throw new IllegalStateException("seed " + run.seed() + " has been played");
+            throw new IllegalStateException("seed " + run.seed() + " has already been played; prepare a new run");
         }
         played = true;
         return run.play(workload);
     }
 
-    /** Ends the cluster. Closing twice is fine. */
+    /** Shuts down the deployment. Further calls have no effect. */
     @Override
     public void close() {
         deployment.close();

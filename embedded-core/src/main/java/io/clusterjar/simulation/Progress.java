@@ -3,16 +3,16 @@ package io.clusterjar.simulation;
 import java.util.Objects;
 
 /**
- * How far a sweep is.
+ * The progress of {@link Simulation#run}.
  *
- * @param done seeds that were run
- * @param total seeds in all
- * @param failed those of the done that broke something
- * @param last how the last one went
+ * @param done the number of completed runs
+ * @param total the total number of seeds
+ * @param failed the number of failed runs so far
+ * @param last the result of the latest run
  * @since 0.1.0
  */
 public record Progress(long done, long total, long failed, SeedResult last) {
-    /** Checks that nothing is missing. */
+    /** Rejects a null result. */
     public Progress {
         Objects.requireNonNull(last, "last");
     }

@@ -10,22 +10,22 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * All that it takes to do a run again, in one line that a failure prints:
+ * The single line, printed with each failure, that identifies a run for {@link Simulation#replay}.
  *
  * <pre>{@code
- * clusterjar-replay: v=3 by=0.1.0 spec=4f0d0f5f seed=42 duration=120000 size=3x1:1x100 plan=09d6... trace=77ab... steps=@100+2000 cut node-1 rest
+ * clusterjar-replay: v=3 by=0.1.0 spec=4f0d0f5f seed=42 duration=120000 size=3x1:1x100 plan=09d6... trace=77ab...
  * }</pre>
  *
- * <p>The steps are there only where they are not those that the simulation makes of the seed by itself.
+ * <p>The line includes the steps only if they differ from the plan that the simulation generates for the seed.
  *
- * @param by the version of clusterjar that made the run; another one may live it otherwise
- * @param spec hash of what cluster it was
+ * @param by the clusterjar version that made the run
+ * @param spec the hash of the deployment specification
  * @param seed the seed
- * @param duration how long it ran before it was healed
- * @param size how many nodes and clients, as {@code <masters>x<replicas of each>:<clients>x<operations of each>}
- * @param planHash hash of the plan of faults
- * @param trace {@link SeedResult#traceHash} of the run: by it a replay tells whether it is the same
- * @param steps the plan, where the simulation cannot know it
+ * @param duration the length of the fault phase
+ * @param size {@code <masters>x<replicas per master>:<clients>x<operations per client>}
+ * @param planHash the hash of the fault plan
+ * @param trace the {@link SeedResult#traceHash}, used to detect a replay that differs
+ * @param steps the plan, if the seed does not determine it
  * @since 0.1.0
  */
 public record ReplayLine(
@@ -37,7 +37,7 @@ public record ReplayLine(
         long planHash,
         long trace,
         Optional<FaultPlan> steps) {
-    /** Checks that nothing is missing. */
+    /** Rejects null components. */
     public ReplayLine {
         Objects.requireNonNull(by, "by");
         Objects.requireNonNull(duration, "duration");
@@ -45,30 +45,30 @@ public record ReplayLine(
         Objects.requireNonNull(steps, "steps");
     }
 
-    /** What every such line begins with. */
+    /** The prefix of every replay line. */
     public static final String PREFIX = "clusterjar-replay:";
 
     private static final int VERSION = 3;
 
-    /** What stands for the version of classes that are in no jar. */
+    /** The version reported for classes that are not in a jar. */
     private static final String UNRELEASED = "unreleased";
 
-    /** The version of clusterjar that this is. */
+    /** Returns the running clusterjar version. */
     static String ownVersion() {
         String version = ReplayLine.class.getPackage().getImplementationVersion();
         return version == null ? UNRELEASED : version;
     }
 
     /**
-     * Reads a line; what stands before {@link #PREFIX} does not matter.
+     * Parses a replay line, ignoring any text before {@link #PREFIX}.
      *
-     * @throws IllegalArgumentException saying what cannot be read, or that the line is of another version
+     * @throws IllegalArgumentException if the line is malformed or has a different format version
      */
     public static ReplayLine parse(String text) {
         Objects.requireNonNull(text, "text");
         int start = text.indexOf(PREFIX);
         if (start < 0) {
-            throw new IllegalArgumentException("line=" + text + " does not hold " + PREFIX);
+            throw new IllegalArgumentException("line=" + text + " does not contain " + PREFIX);
         }
         String rest = text.substring(start + PREFIX.length()).trim();
         int stepsAt = rest.indexOf(" steps=");
@@ -82,8 +82,8 @@ public record ReplayLine(
         }
         String version = words.getOrDefault("v", "none");
         if (!version.equals(Integer.toString(VERSION))) {
-            throw new IllegalArgumentException("line=" + text + " is of version " + version + ", not " + VERSION
-                    + ": another version of clusterjar printed it, and its runs are others");
+            throw new IllegalArgumentException("line=" + text + " has format version " + version + ", expected "
+                    + VERSION + "; replay it with the clusterjar version that printed it");
         }
         try {
             return new ReplayLine(
@@ -98,42 +98,40 @@ public record ReplayLine(
                             ? Optional.empty()
                             : Optional.of(FaultPlan.parse(rest.substring(stepsAt + " steps=".length()))));
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("line=" + text + " holds what is no number", e);
+            throw new IllegalArgumentException("line=" + text + " contains an invalid number", e);
         }
     }
 
     private static String word(Map<String, String> words, String name, String text) {
         String value = words.get(name);
         if (value == null) {
-            throw new IllegalArgumentException("line=" + text + " lacks " + name + "=");
+            throw new IllegalArgumentException("line=" + text + " is missing " + name + "=");
         }
         return value;
     }
 
-    /**
-     * What is to be said where faults, or a whole run, are not those of the line; empty when this version made them.
-     */
+    /** Returns a message suffix if another clusterjar version printed the line, otherwise an empty string. */
     String otherVersion() {
         return by.equals(ownVersion())
                 ? ""
                 : "; clusterjar " + by + " printed the line, and this is " + ownVersion()
-                        + ", which may make other runs of the same seed";
+                        + ", which may run the same seed differently";
     }
 
-    /** What is to be said of a run that was to be this one again: nothing when it was. */
+    /** Returns an explanation if the replay differs from the recorded run. */
     Optional<String> remarkOn(long traceOfReplay) {
         if (traceOfReplay == trace) {
             return Optional.empty();
         }
         String reason = otherVersion();
-        return Optional.of("this is not the run of the replay line"
+        return Optional.of("the replay differs from the original run"
                 + (reason.isEmpty()
-                        ? ": the code under test has changed since, or something in it does not come from the seed, "
-                                + "such as real time or real chance"
+                        ? ": the code under test has changed, or it uses nondeterministic input "
+                                + "such as the system clock or unseeded randomness"
                         : reason));
     }
 
-    /** Which run it is, whoever makes it and whatever comes of it. */
+    /** Identifies the inputs of the run, regardless of version and outcome. */
     String which() {
         return spec + " " + seed + " " + duration + " " + size + " " + planHash;
     }

@@ -9,90 +9,91 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * One run of one seed, as its workload sees it. Everything happens in virtual time, one thing after another: a task
- * ({@link #schedule}) runs between two turns of the nodes and must not wait; a thread ({@link #thread}) is plain code
- * that may.
+ * The workload's view of one simulation run.
  *
- * <p>Time passes only while all wait for it, and over a healthy network a command takes next to none: a thread that
- * goes on until the run {@link #isOver} sleeps between its commands, or it sends millions of them in a second of
- * cluster time.
+ * <p>All code runs sequentially in virtual time. A task ({@link #schedule}) runs between event-loop iterations and must
+ * not block. A simulated thread ({@link #thread}) may block.
+ *
+ * <p>Virtual time advances only while all threads wait, and a command on a healthy network takes almost none. A loop
+ * that runs until {@link #isOver} should {@link #sleep} between commands; otherwise it sends millions of them per
+ * simulated second.
  *
  * @since 0.1.0
  */
 public interface Run extends Scene {
-    /** The seed. */
+    /** Returns the seed. */
     long seed();
 
-    /** The faults of this run. */
+    /** Returns the fault plan of this run. */
     FaultPlan plan();
 
-    /** How long faults come, from the beginning of the run. */
+    /** Returns the length of the fault phase, measured from the start of the run. */
     Duration duration();
 
-    /** How many clients the workload is to have. */
+    /** Returns the number of clients that the workload should use; see {@link Simulation#load}. */
     int clients();
 
-    /** How many operations each client is to do. */
+    /** Returns the number of operations that each client should perform. */
     int operations();
 
     /**
-     * Chance for one purpose. The same seed and purpose give the same numbers, whatever else is drawn, so that one
-     * client more does not change what the others do. Each call begins anew: ask once and keep it.
+     * Returns a random generator that depends only on the seed and {@code purpose}, so adding a client does not change
+     * the numbers that other clients get. Each call restarts the sequence: call it once and keep the result.
      */
     RandomGenerator random(String purpose);
 
     /**
-     * Runs {@code task} after {@code delay} of cluster time. What it throws ends the run as a violation of
-     * {@code workload}, or of the invariant that an {@link io.clusterjar.check.InvariantViolation} names.
+     * Runs a task after a delay in virtual time. An exception from the task fails the run as a violation of
+     * {@code workload}, or of the invariant named by an {@link io.clusterjar.check.InvariantViolation}.
      *
-     * <p>A task cannot wait: time stands still until it returns. Commands are {@link SimulatedClient#executeAsync}
-     * there; what is to block goes into a {@link #thread}.
+     * <p>The task must not block. Use {@link SimulatedClient#executeAsync} for commands, or start a {@link #thread}.
      *
      * @param delay zero to 50 years
      */
     void schedule(Duration delay, Runnable task);
 
     /**
-     * The client of that name, which stands at an endpoint of its own; the same name gives the same client.
+     * Returns the client with this name, creating it on first use. Each client has its own network endpoint.
      *
-     * @param name letters, digits, {@code -} and {@code _}; not a node's
+     * @param name letters, digits, {@code -} and {@code _}; must not be a node name
      */
     SimulatedClient client(String name);
 
     /**
-     * Runs plain blocking code on a thread of its own in virtual time, beginning now. What it throws ends the run, as
-     * what a task throws does. When {@link #isOver} it must come to its end by itself, within the time that convergence
-     * may take.
+     * Starts a simulated thread for blocking code. An exception from the body fails the run. Once {@link #isOver}
+     * returns true, the body must finish within the convergence limit.
      */
     SimulatedThread thread(String name, SimulatedThread.Body body);
 
-    /** Lets cluster time pass. On a thread of the run. */
+    /** Blocks the calling simulated thread for the given virtual time. */
     void sleep(Duration length);
 
     /**
-     * Waits until {@code condition} holds, which is looked at whenever something has happened; whether it held within
-     * {@code limit}. On a thread of the run. The condition cannot wait itself: it asks nodes, not clients.
+     * Blocks the calling simulated thread until a condition holds. The condition is evaluated after every event and
+     * must not block: it may inspect nodes, but not send commands through a client.
+     *
+     * @return true if the condition held within {@code limit}
      */
     boolean await(BooleanSupplier condition, Duration limit);
 
     /**
-     * The run's history, in nanoseconds since its beginning. Clients write to it when they are told to:
-     * {@link SimulatedClient#recordIn}. Invariants find it at their scene.
+     * Returns the history, timed in nanoseconds since the start of the run. Clients add to it after
+     * {@link SimulatedClient#recordIn}. Invariants read it from their {@link Scene}.
      */
     @Override
     History history();
 
-    /** Whether the time for faults is over: clients begin nothing more, and the cluster is healed and comes to rest. */
+    /** Returns true once the fault phase has ended. The workload should then stop, so that the nodes can converge. */
     boolean isOver();
 
-    /** Says that something happened that a {@link Probe} may be declared for. */
+    /** Records that the run reached a {@link Probe}. */
     void reached(String probe);
 
     /**
-     * Ends the run: something is broken.
+     * Fails the run.
      *
-     * @param invariant what, by its name; not blank
-     * @param message in which way
+     * @param invariant the name of the violated invariant; not blank
+     * @param message a description of the violation
      */
     void fail(String invariant, String message);
 }

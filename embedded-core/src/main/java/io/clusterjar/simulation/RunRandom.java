@@ -3,9 +3,7 @@ package io.clusterjar.simulation;
 import io.clusterjar.time.RandomSource;
 import java.util.random.RandomGenerator;
 
-/**
- * A run's chance as Java knows it. Whatever is drawn is made here, so that no version of the JDK draws anything else.
- */
+/** A seeded generator that implements its own distributions, so that results do not depend on the JDK version. */
 final class RunRandom implements RandomGenerator {
     private final RandomSource source;
 
@@ -38,14 +36,14 @@ final class RunRandom implements RandomGenerator {
         return nextLong(0, bound);
     }
 
-    /** Numbers beyond the last whole multiple of the range are drawn again, so that each is as likely as any other. */
+    /** Uses rejection sampling to avoid modulo bias. */
     @Override
     public long nextLong(long origin, long bound) {
         if (origin >= bound) {
-            throw new IllegalArgumentException("origin=" + origin + " is not less than bound=" + bound);
+            throw new IllegalArgumentException("origin=" + origin + " must be less than bound=" + bound);
         }
         long range = bound - origin;
-        if (range < 0) { // more than half of all numbers: every second draw or better is within
+        if (range < 0) { // the range covers over half of all longs, so most samples are accepted
             long value;
             do {
                 value = source.nextLong();

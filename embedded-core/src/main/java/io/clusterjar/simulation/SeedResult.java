@@ -2,6 +2,7 @@ package io.clusterjar.simulation;
 
 import io.clusterjar.check.InvariantViolation;
 import io.clusterjar.simulation.plan.FaultPlan;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -9,19 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How the run of one seed went.
+ * The result of one simulation run.
  *
  * @param seed the seed
- * @param plan the faults that it had
- * @param violation what was broken, if anything was; the run ended there
- * @param violatedAt cluster time of the violation since the beginning of the run; the whole length when there was none
- * @param replayLine does it again, given the same simulation
- * @param traceHash equal for two runs only if everything in them was equal, but for one chance in 2<sup>64</sup>
- * @param probes what was reached
- * @param remark on a replay: that it was not the run of its line, and why that may be; empty when it was, and on any
- *     other run
- * @param events the last things that happened, oldest first, with the faults; below how everything stood, when
- *     something was broken
+ * @param plan the fault plan
+ * @param violation the violation that ended the run, if any
+ * @param violatedAt the virtual time from the start to the violation, or the length of a run that passed
+ * @param replayLine the line to pass to {@link Simulation#replay}
+ * @param traceHash a 64-bit hash of the run; equal for identical runs
+ * @param probes the probes reached
+ * @param remark an explanation if this is a replay that differs from the original run; otherwise empty
+ * @param events the most recent events, oldest first; after a violation, preceded by the state of the deployment
  * @since 0.1.0
  */
 public record SeedResult(
@@ -34,7 +33,7 @@ public record SeedResult(
         Set<String> probes,
         Optional<String> remark,
         List<String> events) {
-    /** Checks that nothing is missing. */
+    /** Rejects null components. */
     public SeedResult {
         Objects.requireNonNull(remark, "remark");
         Objects.requireNonNull(events, "events");
@@ -64,39 +63,40 @@ public record SeedResult(
         this(seed, plan, violation, violatedAt, replayLine, traceHash, probes, Optional.empty(), events);
     }
 
-    /** Whether nothing was broken. */
+    /** Returns true if the run had no violation. */
     public boolean passed() {
         return violation.isEmpty();
     }
 
-    /** What was broken, how to see it again, the faults and the last events; over several lines. */
+    /** Returns a multi-line report with the violation, replay instructions, faults and recent events. */
     public String report() {
         return report("");
     }
 
-    /** @param files what is said of files below the line, each line ended */
+    /** @param files newline-terminated lines to insert below the replay line */
     String report(String files) {
         StringBuilder out = new StringBuilder("seed ").append(seed);
         out.append(violation
-                .map(broken -> " breaks " + broken + "\nafter " + violatedAt.toMillis() + " ms; it alone: "
-                        + (hasFaultsOfItsSeed()
-                                ? "-D" + Seeds.PROPERTY + "=" + seed + " or CLUSTERJAR_SEED=" + seed
-                                : "simulation.replay(line) with"))
+                .map(broken ->
+                        " violates " + broken + "\nfailed after " + Durations.format(violatedAt) + "; reproduce with "
+                                + (hasFaultsOfItsSeed()
+                                        ? "-D" + Seeds.PROPERTY + "=" + seed + " or CLUSTERJAR_SEED=" + seed
+                                        : "simulation.replay(line):"))
                 .orElse(" passes"));
         remark.ifPresent(said -> out.append('\n').append(said));
         out.append('\n').append(replayLine).append('\n').append(files).append("faults:\n");
         plan.steps().forEach(step -> out.append("  ").append(step).append('\n'));
-        out.append(passed() ? "events:\n" : "when it broke:\n");
+        out.append(passed() ? "events:\n" : "state at failure:\n");
         events.forEach(event -> out.append("  ").append(event).append('\n'));
         return out.toString();
     }
 
-    /** Whether the simulation makes these faults of the seed by itself, so that the seed alone does it again. */
+    /** Returns true if the seed alone reproduces the fault plan, so that no replay line is needed. */
     public boolean hasFaultsOfItsSeed() {
         return ReplayLine.parse(replayLine).steps().isEmpty();
     }
 
-    /** Whether it tells the same: violations by what they say, for no two exceptions are the same. */
+    /** Compares all components. Violations are compared by their text, because exceptions have no value equality. */
     @Override
     public boolean equals(Object other) {
         return other instanceof SeedResult that

@@ -14,6 +14,7 @@ import io.clusterjar.runtime.SteppedWorld;
 import io.clusterjar.simulation.client.SimulatedClient;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultStep;
+import io.clusterjar.time.Durations;
 import io.clusterjar.time.SeededRandom;
 import io.clusterjar.time.TimeLimits;
 import io.clusterjar.timeline.EventKind;
@@ -32,19 +33,16 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One run, from the start of its cluster to the end. */
+/** Executes one run: injects the plan, drives the workload and checks the invariants. */
 final class SeedRun implements Run, DeploymentListener {
-    /** What is broken when the workload throws. */
+    /** The invariant name reported when the workload throws. */
     static final String WORKLOAD = "workload";
 
     private static final String PLAN = "plan";
     private static final String SIMULATION = "simulation-works";
     private static final String NODE_LIVES = "node-lives";
 
-    /**
-     * How often watches see data; no divisor of the periods of the nodes' own timers, or they would always see the same
-     * of these.
-     */
+    /** Sampling period of the watches. It divides no node timer period, so samples fall on different timer phases. */
     private static final long SAMPLE_PERIOD_NS = 97_000_000;
 
     private final SimulationSettings settings;
@@ -70,7 +68,7 @@ final class SeedRun implements Run, DeploymentListener {
     private @Nullable InvariantViolation violation;
     private long violatedNs;
 
-    /** @param expected the line that it is to do again, if there is one */
+    /** @param expected the line being replayed, if any */
     SeedRun(
             SimulationSettings settings,
             long seed,
@@ -93,7 +91,6 @@ final class SeedRun implements Run, DeploymentListener {
         world.afterTurn(this::afterTurn);
     }
 
-    /** Runs a seed. */
     static SeedResult of(SimulationSettings settings, long seed, FaultPlan plan) {
         try (PreparedRun prepared = PreparedRun.of(settings, seed, plan)) {
             return prepared.play(settings.workload);
@@ -134,8 +131,8 @@ final class SeedRun implements Run, DeploymentListener {
     }
 
     /**
-     * A watch and whose it is. An assertion that fails in it breaks its invariant; any other error does not, or a watch
-     * that cannot look at a smaller cluster would make failures small that are none.
+     * A watch and the name of its invariant. Only a failed assertion counts as a violation of that invariant. Otherwise
+     * the shrinker could mistake a watch that crashes on a smaller cluster for the original failure.
      */
     private record Watched(String invariant, Invariant.Watch watch) {
         void ask(Consumer<Invariant.Watch> question) {
@@ -151,7 +148,7 @@ final class SeedRun implements Run, DeploymentListener {
         InvariantViolation broken = violation;
         List<String> events = broken == null
                 ? deployment.recentEvents()
-                : deployment.describe().lines().toList(); // which ends with the recent events
+                : deployment.describe().lines().toList(); // includes the recent events
         Duration length = Duration.ofNanos((broken == null ? world.time().nowNs() : violatedNs) - startNs);
         long trace = world.traceHash();
         return new SeedResult(
@@ -174,7 +171,7 @@ final class SeedRun implements Run, DeploymentListener {
         }
         Backstage.of(deployment, Launcher.class).recorder().record(EventKind.DEPLOYMENT, null, null, "plan: " + step);
         Fault fault = step.fault().inject(deployment);
-        if (fault.isActive()) { // or it found nobody to concern
+        if (fault.isActive()) { // inactive if the selector matched nothing
             reached("fault-" + step.fault().verb());
         }
         inForce.add(fault);
@@ -187,30 +184,33 @@ final class SeedRun implements Run, DeploymentListener {
         });
     }
 
-    /** A plan may name clients that come later, but not any that never come: such a fault concerned nobody. */
+    /** Fails the run if the plan names a client that the workload never created. */
     private void checkClientsOfPlan() {
         Set<String> there = world.clientNames();
         for (String name : clientsOfPlan) {
             if (!there.contains(name)) {
-                fail(PLAN, "client(" + name + ") of the plan was never there; the clients of this run are " + there);
+                fail(
+                        PLAN,
+                        "client(" + name + ") is in the fault plan but was never created; the clients of this run are "
+                                + there);
             }
         }
     }
 
-    /** Everything works again; what takes an operator some steps is under way. */
+    /** Heals all faults. Repairs that take several operator steps continue in the background. */
     private void heal() {
         inForce.forEach(Fault::close);
         deployment.healAll();
     }
 
-    /** Faults of the plan that are not mended yet. */
+    /** Returns the faults of the plan that are still active. */
     List<String> unmended() {
         return inForce.stream().filter(Fault::isActive).map(Fault::description).toList();
     }
 
-    // ---- the passing of time
+    // ---- virtual time
 
-    /** Lets time pass, unless something is broken already. */
+    /** Advances virtual time unless the run has already failed. */
     void pass(Duration duration) {
         passUntil(() -> false, duration);
     }
@@ -226,7 +226,8 @@ final class SeedRun implements Run, DeploymentListener {
         if (violation == null && !threads.areDone()) {
             fail(
                     WORKLOAD,
-                    "has not ended within " + settings.convergence.toMillis() + " ms of healing: " + threads.waiting());
+                    "threads did not finish within " + Durations.format(settings.convergence) + " of healing: "
+                            + threads.waiting());
         }
     }
 
@@ -254,7 +255,7 @@ final class SeedRun implements Run, DeploymentListener {
         }
     }
 
-    /** A thread, what a client called back, or something beneath all nodes and clients threw this. */
+    /** Handles an exception from a simulated thread, a client callback or the simulation runtime. */
     private void failed(String who, Throwable failure) {
         if (who.equals(SteppedWorld.BENEATH)) {
             broken(new InvariantViolation(SIMULATION, who + " failed: " + failure, failure));
@@ -263,7 +264,7 @@ final class SeedRun implements Run, DeploymentListener {
         }
     }
 
-    /** The workload threw this. */
+    /** Handles an exception from the workload. */
     private void failed(Throwable failure) {
         broken(
                 failure instanceof InvariantViolation violated
@@ -278,7 +279,7 @@ final class SeedRun implements Run, DeploymentListener {
         }
     }
 
-    // ---- what it hears of the nodes
+    // ---- node events
 
     @Override
     public void onChange(String node) {
@@ -334,17 +335,16 @@ final class SeedRun implements Run, DeploymentListener {
 
     @Override
     public void onFailure(String node, Throwable failure) {
-        if (failure
-                instanceof FaultyDisk.DiskFailure) { // as in Redis: a node that cannot write its nodes.conf ends itself
+        if (failure instanceof FaultyDisk.DiskFailure) { // like Redis, a node exits if it cannot write nodes.conf
             if (over) {
-                schedule(Duration.ZERO, deployment::healAll); // it could not at the very moment at which all was healed
+                schedule(Duration.ZERO, deployment::healAll); // the node exited just as the faults were healed
             }
             return;
         }
-        broken(new InvariantViolation(NODE_LIVES, node + " failed of itself: " + failure, failure));
+        broken(new InvariantViolation(NODE_LIVES, node + " crashed unexpectedly: " + failure, failure));
     }
 
-    // ---- what the workload sees
+    // ---- Run
 
     @Override
     public RedisDeployment deployment() {
@@ -453,7 +453,7 @@ final class SeedRun implements Run, DeploymentListener {
     @Override
     public void fail(String invariant, String message) {
         if (Objects.requireNonNull(invariant, "invariant").isBlank()) {
-            throw new IllegalArgumentException("invariant=" + invariant + " is no name");
+            throw new IllegalArgumentException("invariant=\"" + invariant + "\" must not be blank");
         }
         broken(new InvariantViolation(invariant, Objects.requireNonNull(message, "message")));
     }

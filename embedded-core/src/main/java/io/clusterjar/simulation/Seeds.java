@@ -11,20 +11,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which seeds are run: a range of any length, or those that a text names with numbers and ranges, as in
- * {@code "1..100"} or {@code "7, 100..120"}. Immutable.
+ * An immutable sequence of seeds: a range of any length, or a list parsed from text such as {@code "7, 100..120"}.
  *
  * @since 0.1.0
  */
 public final class Seeds {
     /**
-     * The system property that names the seeds of every {@link Simulation#run} in this JVM in place of their own, or else
-     * the environment variable {@code CLUSTERJAR_SEED}; for {@code @SimulatedCluster} it may be a JUnit configuration
-     * parameter as well.
+     * The system property that overrides the seeds of every {@link Simulation#run} in the JVM. The environment variable
+     * {@code CLUSTERJAR_SEED} is the fallback. {@code @SimulatedCluster} also accepts a JUnit configuration parameter.
      */
     public static final String PROPERTY = "clusterjar.seed";
 
-    /** Most seeds that a text may name. */
+    /** The maximum number of seeds in the text form. */
     public static final int MAX_NAMED = 10_000;
 
     private static final Pattern PART = Pattern.compile("(-?\\d{1,19})(?:\\s*\\.\\.\\s*(-?\\d{1,19}))?");
@@ -38,7 +36,7 @@ public final class Seeds {
     }
 
     /**
-     * All from the first to the last, as many as there may be.
+     * Returns the seeds from {@code first} to {@code last}, inclusive.
      *
      * @param last not less than {@code first}
      */
@@ -49,17 +47,16 @@ public final class Seeds {
         long count = last - first + 1;
         if (count < 1) {
             throw new IllegalArgumentException(
-                    "first=" + first + " to last=" + last + " are more than a long can count");
+                    "first=" + first + " to last=" + last + " spans more than Long.MAX_VALUE seeds");
         }
         return new Seeds(count, index -> first + index);
     }
 
     /**
-     * The seeds in {@code text}, each once, in its order.
+     * Parses comma-separated numbers and ranges, keeping their order and dropping duplicates.
      *
-     * @param what where the text stands, for messages
-     * @throws IllegalArgumentException when it is not made of numbers and ranges, or names more than
-     *     {@value #MAX_NAMED}
+     * @param what the name of the setting, for error messages
+     * @throws IllegalArgumentException if the text is malformed or selects more than {@value #MAX_NAMED} seeds
      */
     public static Seeds parse(String what, String text) {
         Objects.requireNonNull(text, "text");
@@ -69,21 +66,20 @@ public final class Seeds {
             Matcher matcher = PART.matcher(part.trim());
             if (!matcher.matches()) {
                 throw new IllegalArgumentException(what + "=\"" + text
-                        + "\" is not made of numbers and ranges, as in \"1..100\" or \"7, 100..120\"");
+                        + "\" must consist of numbers and ranges, such as \"1..100\" or \"7, 100..120\"");
             }
             long first = number(what, text, matcher.group(1));
             long last = matcher.group(2) == null ? first : number(what, text, matcher.group(2));
-            long more = last - first; // less than 0 where a long cannot say it
+            long more = last - first; // negative on overflow
             if (last < first || more < 0 || more >= MAX_NAMED) {
-                throw new IllegalArgumentException(
-                        what + "=\"" + text + "\" is not within 1 to " + MAX_NAMED + " seeds");
+                throw new IllegalArgumentException(what + "=\"" + text + "\" must select 1 to " + MAX_NAMED + " seeds");
             }
             for (int i = 0; i <= more; i++) {
                 named.add(first + i);
             }
         }
         if (named.size() > MAX_NAMED) {
-            throw new IllegalArgumentException(what + "=\"" + text + "\" names more than " + MAX_NAMED + " seeds");
+            throw new IllegalArgumentException(what + "=\"" + text + "\" selects more than " + MAX_NAMED + " seeds");
         }
         List<Long> all = List.copyOf(named);
         return new Seeds(all.size(), index -> all.get(Math.toIntExact(index)));
@@ -94,13 +90,13 @@ public final class Seeds {
             return Long.parseLong(digits);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    what + "=\"" + text + "\": " + digits + " is not within " + Long.MIN_VALUE + " to "
+                    what + "=\"" + text + "\": " + digits + " must be between " + Long.MIN_VALUE + " and "
                             + Long.MAX_VALUE,
                     e);
         }
     }
 
-    /** Whether {@value #PROPERTY} names seeds. */
+    /** Returns true if {@value #PROPERTY} is set. */
     static boolean areNamedByProperty() {
         return !named().isBlank();
     }
@@ -109,32 +105,37 @@ public final class Seeds {
         return Backstage.setting(PROPERTY).orElse("");
     }
 
-    /** Those that {@value #PROPERTY} names; these where it names none. */
+    /** Returns the seeds from {@value #PROPERTY} if it is set, otherwise this object. */
     Seeds orNamedByProperty() {
         return areNamedByProperty() ? parse("-D" + PROPERTY, named()) : this;
     }
 
-    /** How many. */
+    /** Returns the number of seeds. */
     public long count() {
         return count;
     }
 
     /**
-     * One of them.
+     * Returns the seed at an index.
      *
-     * @param index from 0, less than {@link #count}
+     * @param index from 0 to {@link #count} - 1
      */
     public long seed(long index) {
         if (index < 0 || index >= count) {
-            throw new IllegalArgumentException("index=" + index + " is not within 0 to " + (count - 1));
+            throw new IllegalArgumentException("index=" + index + " must be between 0 and " + (count - 1));
         }
         return seedAt.applyAsLong(index);
     }
 
-    /** All of them, of which there are {@value #MAX_NAMED} at most. */
+    /**
+     * Returns all seeds as a list.
+     *
+     * @throws IllegalStateException if there are more than {@value #MAX_NAMED}
+     */
     public List<Long> all() {
         if (count > MAX_NAMED) {
-            throw new IllegalStateException("count=" + count + " is more than " + MAX_NAMED);
+            throw new IllegalStateException(
+                    "count=" + count + " exceeds the list limit of " + MAX_NAMED + "; use seed(index)");
         }
         List<Long> all = new ArrayList<>();
         for (long index = 0; index < count; index++) {

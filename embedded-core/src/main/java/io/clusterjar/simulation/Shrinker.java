@@ -4,6 +4,7 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSpec;
 import io.clusterjar.simulation.plan.FaultStep;
 import io.clusterjar.simulation.plan.Weakness;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,12 +12,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Makes a failure small: faults are left out, by delta debugging; then the run, the faults and the pauses between them
- * are made shorter, the cluster smaller, the clients fewer, the latencies constant. A step is kept only if it fails in
- * the same way.
+ * Shrinks a failure. Removes faults by delta debugging, then reduces durations, gaps, nodes, load and jitter. A
+ * reduction is kept only if the run still fails in the same way.
  */
 final class Shrinker {
-    /** Durations are not made shorter than this: what is left is read by a human. */
+    /** Durations at or below this value are not halved again. */
     private static final Duration FINEST = Duration.ofMillis(50);
 
     private final long seed;
@@ -28,7 +28,7 @@ final class Shrinker {
     private SeedResult result;
     private int runs;
 
-    /** What a run is made of, apart from its seed. */
+    /** The inputs of a run, other than its seed. */
     private record Candidate(SimulationSettings settings, FaultPlan plan) {
         Candidate with(FaultPlan other) {
             return new Candidate(settings, other);
@@ -45,7 +45,8 @@ final class Shrinker {
         this.seed = failure.seed();
         this.wanted = failure.violation()
                 .map(violation -> Failure.of(violation, settings.workload).anywhere())
-                .orElseThrow(() -> new IllegalArgumentException("seed=" + failure.seed() + " breaks nothing"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "seed=" + failure.seed() + " passed, so there is nothing to shrink"));
         this.maxRuns = maxRuns;
         this.before = failure;
         this.best = new Candidate(settings, failure.plan());
@@ -54,7 +55,7 @@ final class Shrinker {
 
     Shrunk shrink() {
         if (!tries(best, "")) {
-            throw new IllegalArgumentException("seed=" + seed + " does not break " + wanted.invariant()
+            throw new IllegalArgumentException("seed=" + seed + " does not violate " + wanted.invariant()
                     + " in this simulation: " + result.replayLine());
         }
         wanted = Failure.of(result.violation().orElseThrow(), best.settings.workload);
@@ -75,7 +76,7 @@ final class Shrinker {
         return new Shrunk(before, result, new Simulation(least), runs, steps);
     }
 
-    /** Runs a candidate; when it fails in the same way it is the best so far. */
+    /** Runs a candidate and keeps it if it fails in the same way. */
     private boolean tries(Candidate candidate, String step) {
         if (runs >= maxRuns) {
             return false;
@@ -95,7 +96,7 @@ final class Shrinker {
         return same;
     }
 
-    /** Delta debugging: ever smaller parts of the plan are left out. */
+    /** Removes progressively smaller parts of the plan (delta debugging). */
     private void leaveOutFaults() {
         int parts = 2;
         while (!best.plan.steps().isEmpty()) {
@@ -107,7 +108,7 @@ final class Shrinker {
                 int to = faults.size() * (part + 1) / parts;
                 List<FaultStep> rest = new ArrayList<>(faults.subList(0, from));
                 rest.addAll(faults.subList(to, faults.size()));
-                found = tries(best.with(FaultPlan.of(rest)), to - from + " of " + faults.size() + " faults left out");
+                found = tries(best.with(FaultPlan.of(rest)), to - from + " of " + faults.size() + " faults removed");
             }
             if (found) {
                 parts = Math.max(parts - 1, 2);
@@ -119,7 +120,7 @@ final class Shrinker {
         }
     }
 
-    /** The run ends with the violation, or in half the time. */
+    /** Ends the run just after the violation, then keeps halving its duration. */
     private void cutTheEnd() {
         Duration justAfter = result.violatedAt().plusMillis(1);
         if (justAfter.compareTo(best.settings.duration) < 0) {
@@ -131,7 +132,7 @@ final class Shrinker {
         }
     }
 
-    /** Faults that would begin later never do, and a plan may not name such. */
+    /** Tries a shorter duration, dropping the steps that would start after it. */
     private boolean lasts(Duration duration) {
         Duration whole = Duration.ofMillis(Math.max(1, duration.toMillis()));
         List<FaultStep> begun = best.plan.steps().stream()
@@ -139,7 +140,7 @@ final class Shrinker {
                 .toList();
         return tries(
                 best.with(next -> next.duration = whole).with(FaultPlan.of(begun)),
-                "duration " + whole.toMillis() + " ms");
+                "duration " + Durations.format(whole));
     }
 
     private void shortenFaults() {
@@ -150,12 +151,12 @@ final class Shrinker {
                 FaultStep shorter = new FaultStep(step.at(), step.lasting().dividedBy(2), step.fault());
                 found = tries(
                         best.with(replaced(i, shorter)),
-                        step.fault().verb() + " lasts " + shorter.lasting().toMillis() + " ms");
+                        step.fault().verb() + " lasts " + Durations.format(shorter.lasting()));
             }
         }
     }
 
-    /** A fault and all after it come earlier. */
+    /** Halves the gap before each fault by moving it and all later faults forward. */
     private void closeGaps() {
         for (int i = 0; i < best.plan.steps().size(); i++) {
             boolean found = true;
@@ -171,7 +172,9 @@ final class Shrinker {
                 for (FaultStep step : faults.subList(i, faults.size())) {
                     moved.add(new FaultStep(step.at().minus(earlier), step.lasting(), step.fault()));
                 }
-                found = tries(best.with(FaultPlan.of(moved)), "faults " + earlier.toMillis() + " ms earlier");
+                found = tries(
+                        best.with(FaultPlan.of(moved)),
+                        "faults " + Durations.formatMs(earlier.toMillis()) + " earlier");
             }
         }
     }
@@ -215,7 +218,7 @@ final class Shrinker {
         return Optional.of(less);
     }
 
-    /** Goes on in one direction as long as the failure stays. */
+    /** Repeats a reduction while the failure persists. */
     private void repeat(Function<SimulationSettings, Optional<SimulationSettings>> change) {
         boolean found = true;
         while (found) {
@@ -228,7 +231,7 @@ final class Shrinker {
         }
     }
 
-    /** Latencies by chance become constant ones. */
+    /** Replaces jitter with a constant latency. */
     private void calmLinks() {
         for (int i = 0; i < best.plan.steps().size(); i++) {
             FaultStep step = best.plan.steps().get(i);
@@ -238,7 +241,7 @@ final class Shrinker {
                 Weakness constant =
                         new Weakness.Slow(slow.latency().plus(slow.jitter().dividedBy(2)), Duration.ZERO);
                 FaultSpec calmed = new FaultSpec.WeakLink(link.a(), link.b(), link.planes(), constant);
-                tries(best.with(replaced(i, new FaultStep(step.at(), step.lasting(), calmed))), "latency constant");
+                tries(best.with(replaced(i, new FaultStep(step.at(), step.lasting(), calmed))), "jitter removed");
             }
         }
     }

@@ -1,22 +1,22 @@
 package io.clusterjar.simulation;
 
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * A failure, and the least of it that still fails in the same way.
+ * The result of {@link Simulation#shrink}: a failure and the smallest equivalent failure found.
  *
- * @param before the failure as it was found
- * @param after the least: the same seed and the same broken invariant, with fewer faults, shorter, in a smaller
- *     cluster, with fewer clients
- * @param simulation does it again, and nothing else: {@code simulation.run()}
- * @param runs how many runs it took
- * @param steps what was left out, in the order in which it was found to be needless
+ * @param before the original failure
+ * @param after the shrunk failure, with the same seed and the same violated invariant
+ * @param simulation a simulation that runs only the shrunk failure
+ * @param runs the number of runs that shrinking took
+ * @param steps the successful reductions, in order
  * @since 0.1.0
  */
 public record Shrunk(SeedResult before, SeedResult after, Simulation simulation, int runs, List<String> steps) {
-    /** Takes a copy of the steps. */
+    /** Copies the steps. */
     public Shrunk {
         Objects.requireNonNull(after, "after");
         Objects.requireNonNull(before, "before");
@@ -25,7 +25,7 @@ public record Shrunk(SeedResult before, SeedResult after, Simulation simulation,
         steps = List.copyOf(steps);
     }
 
-    /** How much smaller it became, then the failure that is left; over several lines. */
+    /** Returns a summary of the reduction, followed by the report of the shrunk failure. */
     public String report() {
         return "shrunk in " + runs + " runs: " + faults(before) + " to " + faults(after) + ", "
                 + seconds(before.violatedAt()) + " to " + seconds(after.violatedAt()) + "\n" + after.report();
@@ -37,6 +37,6 @@ public record Shrunk(SeedResult before, SeedResult after, Simulation simulation,
     }
 
     private static String seconds(Duration duration) {
-        return duration.toMillis() / 1000.0 + " s";
+        return Durations.formatMs(duration.toMillis());
     }
 }

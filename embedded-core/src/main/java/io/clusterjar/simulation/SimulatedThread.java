@@ -12,12 +12,12 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /**
- * Plain blocking code in virtual time. It has a thread of its own, but only one thread of a simulation runs at any
- * moment, and the next goes on when it waits for something of the simulation: a reply, a sleep, a condition. So
- * threads, nodes and the test share what they like without locks, and the same seed gives the same order.
+ * A thread that runs blocking code in virtual time. Only one simulated thread runs at a time, and it yields when it
+ * waits for a reply, a simulated sleep or a condition. Threads can therefore share state without locks, and the same
+ * seed produces the same interleaving.
  *
- * <p>What waits for something else ({@code Thread.sleep}, a lock that another one holds, a future, a queue) holds up
- * everything; after ten seconds of real time it is an error that says where it stands.
+ * <p>Blocking on anything else ({@code Thread.sleep}, a contended lock, a future or a queue) stalls the simulation.
+ * After ten seconds of real time, it fails with an error that shows where the thread is blocked.
  *
  * @since 0.1.0
  */
@@ -28,18 +28,18 @@ public final class SimulatedThread {
         this.strand = strand;
     }
 
-    /** What a thread does. */
+    /** The code that a simulated thread runs. */
     @FunctionalInterface
     public interface Body {
-        /** Does it; what it throws is the end of the run. */
+        /** Runs the code. An exception fails the run. */
         void run() throws Exception;
     }
 
     /**
-     * Starts one outside of a {@link Run}; there it is {@link Run#thread}. It begins when the cluster's clock is next
-     * advanced or something awaited. What it throws, that call throws.
+     * Starts a thread outside a simulation run; inside one, use {@link Run#thread}. The thread begins at the next call
+     * that advances the clock or waits. An exception from the body propagates to such a call.
      *
-     * @throws IllegalArgumentException when the cluster lives in real time
+     * @throws IllegalArgumentException if the deployment runs in real time
      */
     public static SimulatedThread start(RedisDeployment deployment, String name, Body body) {
         Objects.requireNonNull(body, "body");
@@ -51,7 +51,7 @@ public final class SimulatedThread {
         return new SimulatedThread(strands.start(name, body::run));
     }
 
-    /** Lets {@code duration} of cluster time pass, on a thread of a simulation or the one that owns the cluster. */
+    /** Sleeps in virtual time. Call it from a simulated thread or the thread that owns the deployment. */
     public static void sleep(RedisDeployment deployment, Duration duration) {
         Objects.requireNonNull(deployment, "deployment");
         Objects.requireNonNull(duration, "duration");
@@ -59,8 +59,9 @@ public final class SimulatedThread {
     }
 
     /**
-     * Waits until {@code condition} holds, which is looked at whenever something has happened; whether it held within
-     * {@code max} of cluster time.
+     * Waits until a condition holds. The condition is evaluated after every event.
+     *
+     * @return true if the condition held within {@code max} of virtual time
      */
     public static boolean await(RedisDeployment deployment, BooleanSupplier condition, Duration max) {
         Objects.requireNonNull(condition, "condition");
@@ -73,22 +74,22 @@ public final class SimulatedThread {
         return SteppedWorld.of(Backstage.of(deployment, Launcher.class).world()).strands();
     }
 
-    /** Its name. */
+    /** Returns the thread's name. */
     public String name() {
         return strand.name();
     }
 
-    /** Whether it has come to its end. */
+    /** Returns true if the thread has finished. */
     public boolean isDone() {
         return strand.isDone();
     }
 
-    /** Waits until it has come to its end; whether it had within {@code max} of cluster time. */
+    /** Waits up to {@code max} of virtual time for the thread to finish, and returns true if it did. */
     public boolean join(Duration max) {
         return strand.join(TimeLimits.check("max", max));
     }
 
-    /** Where it waits, in words. */
+    /** Describes where the thread is blocked. */
     String place() {
         return strand.place();
     }

@@ -11,6 +11,7 @@ import io.clusterjar.runtime.Crew;
 import io.clusterjar.simulation.plan.FaultMix;
 import io.clusterjar.simulation.plan.FaultPlan;
 import io.clusterjar.simulation.plan.FaultSource;
+import io.clusterjar.time.Durations;
 import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.util.Arrays;
@@ -20,8 +21,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Lives a cluster's life again and again, with other faults each time: a seed makes a plan of faults, the plan makes
- * the run, the run is watched. What breaks says the line that does it again.
+ * A deterministic simulation: runs a deployment in virtual time once per seed, injects faults and checks invariants.
  *
  * <pre>{@code
  * Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
@@ -32,17 +32,16 @@ import java.util.function.Consumer;
  *         .assertPassed();
  * }</pre>
  *
- * <p>A run: the cluster starts and is whole; invariants, faults and workload begin; after {@link #duration} everything
- * is healed, nodes that are down are started, and the cluster has to converge within {@link #convergence}; then
- * invariants look at the end. All in virtual time: the same seed gives the same run, to the byte, on any machine and
- * JVM.
+ * <p>Each run starts a healthy deployment, then the invariants, faults and workload. After {@link #duration} all faults
+ * are healed and stopped nodes restart. The deployment must then converge within {@link #convergence}, and the
+ * invariants make their final checks. The same seed produces the same run on any machine and JVM.
  *
- * <p>Immutable: each method gives another simulation. Any thread may run it.
+ * <p>Immutable and thread-safe. Each configuration method returns a new simulation.
  *
  * @since 0.1.0
  */
 public final class Simulation {
-    /** How many runs making a failure small may take, unless said otherwise. */
+    /** The default limit on the number of runs that {@link #shrink} makes. */
     public static final int MAX_SHRINKING_RUNS = 2_000;
 
     private final SimulationSettings settings;
@@ -52,11 +51,10 @@ public final class Simulation {
     }
 
     /**
-     * A simulation of this cluster: no faults, no clients, a minute long, seed 1.
+     * Creates a simulation of a cluster, with no faults, no workload, a duration of one minute and seed 1.
      *
-     * @param cluster what it is told later does not concern the simulation
-     * @throws IllegalArgumentException when its nodes shall keep their files in a directory: those of one run would be
-     *     found by the next
+     * @param cluster the cluster; later changes to the builder have no effect
+     * @throws IllegalArgumentException if the builder has a data directory, which runs would share
      */
     public static Simulation of(EmbeddedClusterBuilder cluster) {
         Objects.requireNonNull(cluster, "cluster");
@@ -64,12 +62,11 @@ public final class Simulation {
     }
 
     /**
-     * A simulation of a standalone master and its replicas, as of a cluster. {@link Run#redis} has them; a
-     * {@link FaultMix} leaves out what needs a cluster; of {@link io.clusterjar.check.Invariants#all} those say
-     * something that are about replicas and their data.
+     * Creates a simulation of a standalone deployment, available as {@link Run#redis}. A {@link FaultMix} omits
+     * cluster-only faults. Of {@link io.clusterjar.check.Invariants#all}, only the replication invariants apply.
      *
-     * @param redis what it is told later does not concern the simulation
-     * @throws IllegalArgumentException as {@link #of(EmbeddedClusterBuilder)} does
+     * @param redis the deployment; later changes to the builder have no effect
+     * @throws IllegalArgumentException if the builder has a data directory
      */
     public static Simulation of(EmbeddedRedisBuilder redis) {
         Objects.requireNonNull(redis, "redis");
@@ -77,11 +74,11 @@ public final class Simulation {
     }
 
     /**
-     * A simulation of masters, their replicas and sentinels, as of a cluster; faults concern sentinels as well.
-     * {@link io.clusterjar.check.Invariants#ofSentinels} say what must hold of them.
+     * Creates a simulation of a Sentinel deployment, available as {@link Run#sentinel}. Faults also affect sentinels.
+     * See {@link io.clusterjar.check.Invariants#ofSentinels} for its invariants.
      *
-     * @param redis what it is told later does not concern the simulation
-     * @throws IllegalArgumentException as {@link #of(EmbeddedClusterBuilder)} does
+     * @param redis the deployment; later changes to the builder have no effect
+     * @throws IllegalArgumentException if the builder has a data directory
      */
     public static Simulation of(EmbeddedSentinelBuilder redis) {
         Objects.requireNonNull(redis, "redis");
@@ -89,15 +86,15 @@ public final class Simulation {
     }
 
     /**
-     * A simulation of any of them.
+     * Creates a simulation of any kind of deployment.
      *
-     * @throws IllegalArgumentException as {@link #of(EmbeddedClusterBuilder)} does
+     * @throws IllegalArgumentException if the specification has a data directory
      */
     public static Simulation of(DeploymentSpec spec) {
         Objects.requireNonNull(spec, "spec");
         if (spec.directory().isPresent()) {
             throw new IllegalArgumentException(
-                    "directory: the disks of simulated nodes are simulated as well; leave it out");
+                    "A simulation uses simulated disks; remove directory(..) from the builder");
         }
         return new Simulation(new SimulationSettings(spec));
     }
@@ -109,10 +106,9 @@ public final class Simulation {
     }
 
     /**
-     * What is broken and when: a {@link FaultPlan}, or a {@link FaultMix} that draws one for each seed.
+     * Sets the faults: a fixed {@link FaultPlan}, or a {@link FaultMix} that generates a plan for each seed.
      *
-     * @throws IllegalArgumentException when a step can never find whom it is about in this cluster, such as the ninth
-     *     of six nodes
+     * @throws IllegalArgumentException if a step cannot apply to this deployment, such as {@code node-9} of six nodes
      */
     public Simulation faults(FaultSource faults) {
         Objects.requireNonNull(faults, "faults");
@@ -122,23 +118,22 @@ public final class Simulation {
         return with(next -> next.faults = faults);
     }
 
-    /** What clients do. Called from several threads at once when runs are parallel, with a run of its own each time. */
+    /** Sets the workload. With parallel runs, it is called concurrently, with a different {@link Run} each time. */
     public Simulation workload(Workload workload) {
         Objects.requireNonNull(workload, "workload");
         return with(next -> next.workload = workload);
     }
 
     /**
-     * How much the workload is to do; it asks its run for it. 1 client with 100 operations by default. {@link #shrink}
-     * makes it less.
+     * Sets the load that {@link Run#clients} and {@link Run#operations} report. {@link #shrink} reduces both.
      *
-     * @param clients 1 or more
-     * @param operations of each; 1 or more
+     * @param clients 1 or more; 1 by default
+     * @param operations per client, 1 or more; 100 by default
      */
     public Simulation load(int clients, int operations) {
         if (clients < 1 || operations < 1) {
             throw new IllegalArgumentException(
-                    "clients=" + clients + " or operations=" + operations + " is not 1 or more");
+                    "clients=" + clients + " and operations=" + operations + " must both be 1 or more");
         }
         return with(next -> {
             next.clients = clients;
@@ -146,40 +141,40 @@ public final class Simulation {
         });
     }
 
-    /** What must hold; in place of what was said before. */
+    /** Sets the invariants to check, replacing any set earlier. There are none by default. */
     public Simulation invariants(Invariant... invariants) {
         Objects.requireNonNull(invariants, "invariants");
         return with(next -> next.invariants = List.of(invariants));
     }
 
-    /** What must hold; in place of what was said before. */
+    /** Sets the invariants to check, replacing any set earlier. There are none by default. */
     public Simulation invariants(List<Invariant> invariants) {
         Objects.requireNonNull(invariants, "invariants");
         return with(next -> next.invariants = List.copyOf(invariants));
     }
 
-    /** What a sweep must come by at least once; in place of what was said before. */
+    /** Sets the probes that at least one run must reach, replacing any set earlier. */
     public Simulation probes(Probe... probes) {
         Objects.requireNonNull(probes, "probes");
         return with(next -> next.probes = new LinkedHashSet<>(Arrays.asList(probes)));
     }
 
     /**
-     * For how long there are faults and clients, in cluster time; a minute by default.
+     * Sets the length of the fault phase in virtual time. The default is one minute.
      *
      * @param duration 1 ms to 50 years
      */
     public Simulation duration(Duration duration) {
         Objects.requireNonNull(duration, "duration");
         if (TimeLimits.check("duration", duration).toMillis() < 1) {
-            throw new IllegalArgumentException("duration=" + duration + " is not 1 ms or more");
+            throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must be 1ms or more");
         }
         return with(next -> next.duration = Duration.ofMillis(duration.toMillis()));
     }
 
     /**
-     * Lets a run be healed as soon as all threads of its workload have ended, if that is before {@link #duration}: what
-     * a test does that knows by itself when it is done. They must end within {@link #convergence} after it.
+     * Ends the fault phase as soon as all workload threads have finished, if that is before {@link #duration}. Threads
+     * that outlast the fault phase must finish within {@link #convergence}.
      */
     public Simulation endsWithThreads() {
         return with(next -> next.endsWithThreads = true);
@@ -198,7 +193,7 @@ public final class Simulation {
     }
 
     /**
-     * Which seeds {@link #run} runs: all from the first to the last, however many these are.
+     * Selects the seeds from {@code first} to {@code last}, inclusive.
      *
      * @param last not less than {@code first}
      */
@@ -224,10 +219,9 @@ public final class Simulation {
     }
 
     /**
-     * Which seeds {@link #run} runs.
+     * Selects the seeds that {@link #run} runs.
      *
-     * @param seeds numbers and ranges, as in {@code "1..100"} or {@code "7, 100..120"}; {@value Seeds#MAX_NAMED} at
-     *     most
+     * @param seeds numbers and ranges, such as {@code "7, 100..120"}; at most {@value Seeds#MAX_NAMED} seeds
      */
     public Simulation seeds(String seeds) {
         Objects.requireNonNull(seeds, "seeds");
@@ -236,18 +230,18 @@ public final class Simulation {
     }
 
     /**
-     * How many runs go on side by side; 1 by default. It does not change what any of them does.
+     * Sets how many seeds run in parallel. This does not affect their results.
      *
-     * @param threads 1 to 256
+     * @param threads 1 to 256; 1 by default
      */
     public Simulation parallelism(int threads) {
         if (threads < 1 || threads > 256) {
-            throw new IllegalArgumentException("threads=" + threads + " is not within 1 to 256");
+            throw new IllegalArgumentException("threads=" + threads + " must be between 1 and 256");
         }
         return with(next -> next.parallelism = threads);
     }
 
-    /** Who hears after each run how far the sweep is; called by one thread at a time. */
+    /** Sets a listener that is called after each run, by one thread at a time. */
     public Simulation onProgress(Consumer<Progress> listener) {
         Objects.requireNonNull(listener, "listener");
         return with(next -> next.onProgress = listener);
@@ -256,12 +250,10 @@ public final class Simulation {
     // ---- running
 
     /**
-     * Runs all seeds. Where the system property {@value Seeds#PROPERTY} names seeds, as in
-     * {@code -Dclusterjar.seed=17}, every simulation in this JVM runs those in place of its own, and its probes are not
-     * asked for.
+     * Runs all seeds. The system property {@value Seeds#PROPERTY}, as in {@code -Dclusterjar.seed=17}, overrides the
+     * seeds of every simulation in the JVM and disables the probe check.
      *
-     * @throws IllegalArgumentException when a step of its plan would do nothing, such as one that begins only when the
-     *     run is over
+     * @throws IllegalArgumentException if a plan step would have no effect, such as one that starts after the run ends
      */
     public SimulationResult run() {
         settings.check();
@@ -270,25 +262,24 @@ public final class Simulation {
         return sweep.result();
     }
 
-    /** Runs one seed, with the faults that it has in {@link #run}. */
+    /** Runs one seed with the same faults as in {@link #run}. */
     public SeedResult runSeed(long seed) {
         settings.check();
         return SeedRun.of(settings, seed, settings.plan(seed));
     }
 
-    /** Runs one seed with these faults in place of its own. */
+    /** Runs one seed with the given plan instead of the configured faults. */
     public SeedResult runSeed(long seed, FaultPlan plan) {
         Objects.requireNonNull(plan, "plan");
         return SeedRun.of(settings, seed, plan);
     }
 
     /**
-     * Does a run again. Where it does not go as it went then, {@link SeedResult#remark} says so: after a change of the
-     * code under test that is as it should be.
+     * Replays a run. If the replay differs from the original, for example because the code under test has changed,
+     * {@link SeedResult#remark} reports it.
      *
-     * @param line as a failure printed it; text before it does not matter
-     * @throws IllegalArgumentException when the line is of another cluster, or this simulation makes other faults of
-     *     its seed
+     * @param line the replay line of a failure; text before its prefix is ignored
+     * @throws IllegalArgumentException if the line is malformed or belongs to a different deployment or fault plan
      */
     public SeedResult replay(String line) {
         Objects.requireNonNull(line, "line");
@@ -297,35 +288,36 @@ public final class Simulation {
         }
     }
 
-    /** What a line asks for: the simulation that it is of, and which of its runs. */
+    /** A parsed replay line, with the simulation and the plan that it selects. */
     private record Replay(Simulation same, ReplayLine line, FaultPlan plan) {}
 
     private Replay asked(String line) {
         ReplayLine asked = ReplayLine.parse(line);
         Simulation same = as(asked);
         if (asked.spec() != same.settings.specHash()) {
-            throw new IllegalArgumentException("line=" + line + " is of another cluster; this one is spec="
-                    + TextHash.hex(same.settings.specHash()) + asked.otherVersion());
+            throw new IllegalArgumentException(
+                    "line=" + line + " belongs to a different deployment; this simulation has spec="
+                            + TextHash.hex(same.settings.specHash()) + asked.otherVersion());
         }
         FaultPlan plan = asked.steps().orElseGet(() -> same.settings.plan(asked.seed()));
         if (plan.hash() != asked.planHash() && asked.steps().isPresent()) {
-            throw new IllegalArgumentException("line=" + line + " was changed: its steps are plan="
-                    + TextHash.hex(plan.hash()) + "; other steps are for runSeed(seed, FaultPlan.parse(steps))");
+            throw new IllegalArgumentException("line=" + line + " was changed: its steps hash to plan="
+                    + TextHash.hex(plan.hash()) + "; to run edited steps, use runSeed(seed, FaultPlan.parse(steps))");
         }
         if (plan.hash() != asked.planHash()) {
-            throw new IllegalArgumentException("line=" + line + " is of other faults: here the seed's plan is "
-                    + TextHash.hex(plan.hash()) + asked.otherVersion() + "\n" + plan);
+            throw new IllegalArgumentException(
+                    "line=" + line + " belongs to a different fault plan; for this seed the simulation generates plan="
+                            + TextHash.hex(plan.hash()) + asked.otherVersion() + "\n" + plan);
         }
         return new Replay(same, asked, plan);
     }
 
     /**
-     * Makes a failure of this simulation small: the 2 to 4 faults that matter of the 30 that there were, in as short a
-     * run, as small a cluster and with as few clients as can be, so that the same invariant breaks; where it was the
-     * workload that threw something, so that it throws the like at the same place.
+     * Shrinks a failure by removing faults and reducing the duration, the deployment and the load. The result violates
+     * the same invariant or, if the workload threw, throws the same exception type from the same place.
      *
-     * @param failure of this simulation, or a replay of one
-     * @throws IllegalArgumentException when nothing is broken, or not by this simulation
+     * @param failure a failed run or replay of this simulation
+     * @throws IllegalArgumentException if the run passed, or this simulation does not reproduce the failure
      */
     public Shrunk shrink(SeedResult failure) {
         Objects.requireNonNull(failure, "failure");
@@ -333,36 +325,34 @@ public final class Simulation {
     }
 
     /**
-     * As above.
+     * Shrinks a failure like {@link #shrink(SeedResult)}, within a limit.
      *
-     * @param maxRuns how many runs it may take; 1 or more
+     * @param maxRuns the maximum number of runs; 1 or more
      */
     public Shrunk shrink(SeedResult failure, int maxRuns) {
         Objects.requireNonNull(failure, "failure");
         if (maxRuns < 1) {
-            throw new IllegalArgumentException("maxRuns=" + maxRuns + " is not 1 or more");
+            throw new IllegalArgumentException("maxRuns=" + maxRuns + " must be 1 or more");
         }
         return new Shrinker(settingsOf(failure), failure, maxRuns).shrink();
     }
 
     /**
-     * What happened in a run of this simulation, which is done once more for this; marked at the end with what is
-     * broken. For pages and files by hand; {@link SimulationResult#assertPassed} writes those of the first failing
-     * seeds by itself.
+     * Repeats a run and returns its timeline, with any violation marked at the end.
+     * {@link SimulationResult#assertPassed} writes the timelines of the first failing seeds automatically.
      *
      * <pre>{@code
      * simulation.timelineOf(result).writeTo(Path.of("target/lost-order")); // lost-order.html and lost-order.jsonl
      * }</pre>
      *
-     * @param result of this simulation, or a replay of one; that of {@link Shrunk#after} is of {@link
-     *     Shrunk#simulation}
+     * @param result a run or replay of this simulation; for {@link Shrunk#after}, use {@link Shrunk#simulation}
      */
     public Timeline timelineOf(SeedResult result) {
         Objects.requireNonNull(result, "result");
         return TimelineFiles.timelineOf(settingsOf(result), result, new StringBuilder());
     }
 
-    /** Those of this simulation, as long and as large as the run was: a replay may be of a smaller one. */
+    /** Returns the settings with the duration and size of the given run, which may have been shrunk. */
     private SimulationSettings settingsOf(SeedResult result) {
         return as(ReplayLine.parse(result.replayLine())).settings;
     }
@@ -371,19 +361,16 @@ public final class Simulation {
         return duration(line.duration()).with(next -> next.size(line.size()));
     }
 
-    /**
-     * Starts the cluster of a seed's run, and leaves it to the caller to play it: with the seed's faults, and a
-     * workload of the caller's own.
-     */
+    /** Starts the deployment for a seed. The caller plays the run with its own workload, then closes it. */
     public PreparedRun prepare(long seed) {
         settings.check();
         return PreparedRun.of(settings, seed, settings.plan(seed));
     }
 
     /**
-     * Starts the cluster of a run that a failure printed the line of.
+     * Starts the deployment for a replay line. The caller plays the run, then closes it.
      *
-     * @throws IllegalArgumentException as {@link #replay} does
+     * @throws IllegalArgumentException in the same cases as {@link #replay}
      */
     public PreparedRun prepare(String line) {
         Objects.requireNonNull(line, "line");
@@ -391,7 +378,7 @@ public final class Simulation {
         return PreparedRun.of(asked.same.settings, asked.line.seed(), asked.plan, asked.line);
     }
 
-    /** The faults that a seed has. */
+    /** Returns the fault plan for a seed. */
     public FaultPlan planOf(long seed) {
         return settings.plan(seed);
     }

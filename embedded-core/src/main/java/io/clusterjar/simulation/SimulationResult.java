@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How a sweep over seeds went. Immutable.
+ * The immutable result of running a simulation over its seeds.
  *
  * @since 0.1.0
  */
 public final class SimulationResult {
-    /** How many failing seeds a message shows in full, with their timelines. */
+    /** The number of failing seeds that a report shows in full. */
     public static final int MAX_SHOWN = 3;
 
     private final long runs;
@@ -37,52 +37,50 @@ public final class SimulationResult {
         this.timelines = timelines;
     }
 
-    /** How many seeds were run. */
+    /** Returns the number of seeds that were run. */
     public long runs() {
         return runs;
     }
 
-    /** Those that broke something, in the order of their seeds. */
+    /** Returns the failed runs, ordered by seed. */
     public List<SeedResult> failures() {
         return failures;
     }
 
-    /** In how many runs each probe was reached, in the order of their names. */
+    /** Returns the number of runs that reached each probe, ordered by probe name. */
     public Map<String, Long> coverage() {
         return coverage;
     }
 
-    /** Declared probes that no run reached; none when {@value Seeds#PROPERTY} says which seeds are run. */
+    /** Returns the declared probes that no run reached. Empty if {@value Seeds#PROPERTY} overrides the seeds. */
     public Set<String> missed() {
         return missed;
     }
 
-    /** Cluster time of all runs together. */
+    /** Returns the total virtual time of all runs. */
     public Duration simulated() {
         return simulated;
     }
 
-    /** How many runs broke nothing. */
+    /** Returns the number of runs that passed. */
     public long passes() {
         return runs - failures.size();
     }
 
-    /** Whether no run broke anything, and every declared probe was reached. */
+    /** Returns true if all runs passed and every declared probe was reached. */
     public boolean passed() {
         return failures.isEmpty() && missed.isEmpty();
     }
 
     /**
-     * Fails a test if the sweep did not pass.
+     * Asserts that all runs passed and every declared probe was reached.
      *
-     * <p>The first {@value #MAX_SHOWN} failing seeds are run once more for this, and their timelines, as a page and as
-     * JSON Lines, are left where those of failing JUnit tests are: under {@code target/clusterjar} or
-     * {@code build/clusterjar}, or in the directory that the system property {@code clusterjar.timeline.directory}
-     * names, or nowhere when that is {@code none}. What goes wrong with that is told in the message, and suppressed in
-     * the error.
+     * <p>The first {@value #MAX_SHOWN} failing seeds are repeated to write their timelines as HTML and JSON Lines,
+     * under {@code target/clusterjar} or {@code build/clusterjar}. The system property
+     * {@code clusterjar.timeline.directory} selects another directory, and {@code none} disables the files. Errors in
+     * writing them appear in the message and as suppressed exceptions.
      *
-     * @throws AssertionError with a replay line for each failing seed, and the files; its cause is what the first one
-     *     broke
+     * @throws AssertionError with a replay line for each failing seed; its cause is the first violation
      */
     public void assertPassed() {
         if (passed()) {
@@ -102,7 +100,7 @@ public final class SimulationResult {
         throw error;
     }
 
-    /** The sweep in words. */
+    /** Returns a multi-line report with the totals and the failures. */
     public String report() {
         StringBuilder out = head();
         for (int i = 0; i < failures.size(); i++) {
@@ -113,9 +111,9 @@ public final class SimulationResult {
     }
 
     private StringBuilder head() {
-        StringBuilder out = new StringBuilder(runs + " runs, " + failures.size() + " broke something\n");
+        StringBuilder out = new StringBuilder(runs + " runs, " + failures.size() + " failed\n");
         if (!missed.isEmpty()) {
-            out.append("never reached: ").append(missed).append('\n');
+            out.append("probes never reached: ").append(missed).append('\n');
         }
         return out;
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What a simulation was told; never changed once it is shared. */
+/** The configuration of a simulation. Never modified once shared. */
 final class SimulationSettings implements Cloneable {
     DeploymentSpec spec;
     private long specHash;
@@ -53,7 +53,7 @@ final class SimulationSettings implements Cloneable {
         return specHash;
     }
 
-    /** Checks what can be wrong only once all is said: a plan and a duration may come in either order. */
+    /** Validates the plan against the duration. This is deferred because they can be set in either order. */
     void check() {
         if (faults instanceof FaultPlan plan) {
             plan.check(duration);
@@ -77,16 +77,16 @@ final class SimulationSettings implements Cloneable {
                 own ? Optional.empty() : Optional.of(plan));
     }
 
-    /** Nodes and clients, as {@code <masters>x<replicas of each>:<clients>x<operations of each>}. */
+    /** Returns {@code <masters>x<replicas per master>:<clients>x<operations per client>}. */
     String size() {
         Topology topology = topology();
         return topology.masters() + "x" + topology.replicasPerMaster() + ":" + clients + "x" + operations;
     }
 
-    /** Takes what {@link #size} gave. */
+    /** Applies a size in the format of {@link #size()}. */
     void size(String text) {
         if (!text.matches("\\d{1,9}x\\d{1,9}:\\d{1,9}x\\d{1,9}")) {
-            throw new IllegalArgumentException("size=" + text + " is not of the form 3x1:1x100");
+            throw new IllegalArgumentException("size=" + text + " must have the form 3x1:1x100");
         }
         int[] numbers =
                 Arrays.stream(text.split("[x:]")).mapToInt(Integer::parseInt).toArray();
@@ -95,7 +95,7 @@ final class SimulationSettings implements Cloneable {
         operations = numbers[3];
     }
 
-    /** The same cluster with other numbers of nodes. */
+    /** Changes the number of nodes. */
     void resize(int masters, int replicasPerMaster) {
         if (masters != spec.masters() || replicasPerMaster != spec.replicasPerMaster()) {
             spec = spec.resized(masters, replicasPerMaster);

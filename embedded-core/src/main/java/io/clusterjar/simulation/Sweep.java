@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The seeds of a simulation and what became of them. Shared by the threads that run them. */
+/** Distributes seeds to worker threads and collects their results. Thread-safe. */
 final class Sweep {
     private final SimulationSettings settings;
     private final Seeds seeds;
@@ -23,7 +23,7 @@ final class Sweep {
     private long done;
     private Duration simulated = Duration.ZERO;
 
-    /** @param place who asks for it */
+    /** @param place the caller, used to name timeline files */
     Sweep(SimulationSettings settings, TimelineFiles.Place place) {
         this.settings = settings;
         this.named = Seeds.areNamedByProperty();

@@ -3,13 +3,13 @@ package io.clusterjar.simulation;
 import io.clusterjar.runtime.strand.Strands;
 import java.util.ArrayDeque;
 
-/** The threads of one run. They come to their end by themselves when the time for faults is over. */
+/** The simulated threads of one run. They must finish by themselves after the fault phase. */
 final class Threads {
-    /** So many are kept before it is looked who has ended: there may be one for each request of hours. */
+    /** Minimum size before finished threads are pruned. A long run may start one thread per request. */
     private static final int LEAST_KEPT = 64;
 
     private final Strands strands;
-    /** All that have not ended, and some that have. */
+    /** All live threads, and finished ones that have not been pruned yet. */
     private final ArrayDeque<SimulatedThread> kept = new ArrayDeque<>();
 
     private int mostKept = LEAST_KEPT;
@@ -30,7 +30,7 @@ final class Threads {
         return thread;
     }
 
-    /** Whether all have ended, of those that there were. */
+    /** Returns true if no thread is still running. */
     boolean areDone() {
         while (!kept.isEmpty() && kept.element().isDone()) {
             kept.remove();
@@ -38,12 +38,12 @@ final class Threads {
         return kept.isEmpty();
     }
 
-    /** Whether there were any, and all have ended. */
+    /** Returns true if at least one thread was started and all have finished. */
     boolean haveEnded() {
         return any && areDone();
     }
 
-    /** Those that have not ended and where they wait, in words. */
+    /** Describes the live threads and where they are blocked. */
     String waiting() {
         StringBuilder out = new StringBuilder();
         for (SimulatedThread thread : kept) {

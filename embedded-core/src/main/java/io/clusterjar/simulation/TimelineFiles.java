@@ -6,17 +6,14 @@ import io.clusterjar.base.TextHash;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/**
- * Leaves the timelines of failing seeds in files: under the class that ran the simulation, named by its method and the
- * seed.
- */
+/** Writes the timelines of failing seeds, named after the calling class, its method and the seed. */
 final class TimelineFiles {
     private static final int MAX_MARK_CHARS = 300;
 
     private final SimulationSettings settings;
     private final Place place;
 
-    /** Who ran a simulation. */
+    /** The class and method that ran a simulation. */
     record Place(String type, String method) {
         /** Replaces characters that Windows forbids in file names. Constructors and Kotlin functions have them. */
         Place {
@@ -46,10 +43,10 @@ final class TimelineFiles {
     }
 
     /**
-     * Runs a failing seed once more and writes what happened.
+     * Repeats a failing run and writes its timeline.
      *
-     * @param troubles gets what went wrong
-     * @return what a message says of it, a line each; empty when nobody wants files
+     * @param troubles collects any exceptions
+     * @return lines for the failure message; empty if timeline files are disabled
      */
     String write(SeedResult failure, List<Throwable> troubles) {
         if (!Backstage.wantsReports()) {
@@ -66,14 +63,11 @@ final class TimelineFiles {
             return "timeline: could not be written: " + e.getMessage() + "\n";
         } catch (RuntimeException | Error e) {
             troubles.add(e);
-            return "timeline: the run could not be done again: " + e + "\n";
+            return "timeline: the run could not be repeated: " + e + "\n";
         }
     }
 
-    /**
-     * The same for each run of a seed with the same cluster, faults and load, so that a test that is run again replaces
-     * its files.
-     */
+    /** Returns a name that depends only on the run's inputs, so that a repeated test overwrites its files. */
     private String fileName(SeedResult failure) {
         String which = TextHash.hex(
                         TextHash.of(ReplayLine.parse(failure.replayLine()).which()))
@@ -82,9 +76,9 @@ final class TimelineFiles {
     }
 
     /**
-     * The timeline of a run that is done again, marked at its end with what is broken.
+     * Repeats a run and returns its timeline, with any violation marked at the end.
      *
-     * @param remarks gets a line when it went otherwise than before
+     * @param remarks receives a line if the repeated run differs from the original
      */
     static Timeline timelineOf(SimulationSettings settings, SeedResult before, StringBuilder remarks) {
         try (PreparedRun prepared = PreparedRun.of(settings, before.seed(), before.plan())) {
@@ -92,9 +86,9 @@ final class TimelineFiles {
             Timeline timeline = prepared.run().deployment().timeline();
             again.violation().ifPresent(broken -> timeline.violation(mark(broken.toString())));
             if (again.traceHash() != before.traceHash()) {
-                String remark = "run once more the seed " + (again.passed() ? "passes" : "goes another way")
-                        + ": something in it does not come from the seed, such as real time, real chance, or"
-                        + " state that an earlier run left";
+                String remark = "the seed " + (again.passed() ? "passed" : "behaved differently")
+                        + " when repeated: the test is nondeterministic; check for the system clock, unseeded"
+                        + " randomness or state left by an earlier run";
                 timeline.note(remark);
                 remarks.append(remark).append('\n');
             }

@@ -1,18 +1,18 @@
 package io.clusterjar.simulation;
 
 /**
- * What clients do in a run.
+ * The client activity in a simulation run.
  *
  * @since 0.1.0
  */
 @FunctionalInterface
 public interface Workload {
-    /** No clients. */
+    /** A workload that does nothing. */
     Workload NONE = run -> {};
 
     /**
-     * Sets the clients going and returns; what they do happens on threads ({@link Run#thread}) and in tasks
-     * ({@link Run#schedule}). Called once in each run, at its very beginning, while the nodes stand still.
+     * Starts the workload's threads ({@link Run#thread}) and tasks ({@link Run#schedule}), then returns without
+     * blocking. Called once at the start of each run.
      */
     void start(Run run);
 }

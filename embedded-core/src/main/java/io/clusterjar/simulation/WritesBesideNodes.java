@@ -14,10 +14,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that stand beside nodes, one beside each, on whatever side of a partition that is: every so often one of them
- * writes to its node, if this holds itself for the owner of the key. All that they are told is in the run's history
- * with a receipt, so that {@link io.clusterjar.check.Invariants#lostWritesAreExcused} can tell which losses Redis'
- * protocol excuses:
+ * A workload that writes on both sides of any partition. It places one client beside each node, and sends each write to
+ * a node that considers itself the owner of the key. Acknowledgements are recorded with receipts, so that
+ * {@link io.clusterjar.check.Invariants#lostWritesAreExcused} can classify lost writes.
  *
  * <pre>{@code
  * Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(5)))
@@ -26,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *         .invariants(Invariants.lostWritesAreExcused(LossContract.of(Duration.ofSeconds(5))))
  * }</pre>
  *
- * <p>They add members to 24 sets, forty times a second, and beside each a key that lives for 700 ms. Immutable; runs
- * may share it.
+ * <p>Forty times per second it adds a member to one of 24 sets and writes a key with a TTL of 700 ms. It is immutable,
+ * so runs may share an instance.
  *
  * <p>The clients use the default user. The run fails if a node denies them access, because invariants about writes
  * would otherwise pass without checking anything.
@@ -40,7 +39,7 @@ public final class WritesBesideNodes implements Workload {
     private static final String SHORT_LIFE_MS = "700";
     private static final List<String> ACCESS_ERRORS = List.of("NOAUTH", "NOPERM", "ERR unknown command");
 
-    /** Writes that begin with the run. */
+    /** Creates the workload. */
     public WritesBesideNodes() {}
 
     @Override
@@ -89,7 +88,7 @@ public final class WritesBesideNodes implements Workload {
                     : node.isMaster();
         }
 
-        /** Whatever becomes of it is in the history. */
+        /** Sends the writes. The history records the outcome of the SADD. */
         private void write(ClusterNode owner, String key, int number) {
             SimulatedClient client = run.client("beside-" + owner.name());
             if (client.neighbour() != owner) {

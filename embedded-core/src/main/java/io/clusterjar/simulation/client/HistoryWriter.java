@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down what one client asks and is told: in the timeline, and in a history as far as checkers understand it. */
+/** Records one client's commands in the timeline, and those that checkers support in a history. */
 final class HistoryWriter {
     private static final int SHOWN_CHARS = 80;
 
@@ -21,7 +21,7 @@ final class HistoryWriter {
     private final Set<Integer> lanes = new TreeSet<>();
     private @Nullable History history;
 
-    /** A command as a checker sees it. */
+    /** A command in the form that checkers use. */
     private record Seen(Kind kind, String key, @Nullable String argument) {}
 
     HistoryWriter(SimulatedClient client) {
@@ -33,7 +33,7 @@ final class HistoryWriter {
         history = target;
     }
 
-    /** Records a command that begins now, and its end when it comes. */
+    /** Records the start of a command now, and its outcome on completion. */
     void follow(PendingCommand command, String... words) {
         TimelineClient.Operation operation = lane.operation(shown(words));
         command.onEnd((value, failure) -> {
@@ -87,7 +87,7 @@ final class HistoryWriter {
         }
     }
 
-    /** The offset is the node's when the answer came, so not less than when the write was done. */
+    /** Records the node's offset at the time of the reply, which is an upper bound for the offset of the write. */
     private void acknowledged(History.Pending pending, @Nullable String value, Address by) {
         for (ClusterNode node : client.deployment().nodes()) {
             if (node.port() == by.port() && node.host().equals(by.host())) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Whom a client can ask, and who serves which slot, as far as it knows. */
+/** A client's list of nodes and its cached slot map. */
 final class KnownNodes {
     private final RedisDeployment deployment;
     private final List<Address> nodes = new ArrayList<>();
@@ -23,9 +23,9 @@ final class KnownNodes {
     KnownNodes(RedisDeployment deployment) {
         this.deployment = deployment;
         if (deployment instanceof EmbeddedRedis redis) {
-            nodes.add(new Address(redis.initialMaster().host(), redis.port())); // nobody tells it of others
+            nodes.add(new Address(redis.initialMaster().host(), redis.port())); // standalone has no discovery
         } else if (deployment instanceof EmbeddedSentinel) {
-            nodes.add(addressOf(deployment.node(0))); // the sentinels tell it of others
+            nodes.add(addressOf(deployment.node(0))); // updated by askSentinels()
         } else {
             deployment.nodes().forEach(node -> nodes.add(addressOf(node)));
             learnAll();
@@ -36,7 +36,7 @@ final class KnownNodes {
         return new Address(node.host(), node.port());
     }
 
-    /** What a client asks for at its beginning: who serves which slot. */
+    /** Loads the initial slot map. */
     private void learnAll() {
         for (ClusterNode master : deployment.masters()) {
             for (SlotRange range : master.slots()) {
@@ -45,14 +45,14 @@ final class KnownNodes {
         }
     }
 
-    /** Sentinels, if there are any, say who is master now; while it is down, it stays with whom they named last. */
+    /** Updates the master's address from the sentinels, if any. Keeps the last address while the master is down. */
     private void askSentinels() {
         if (deployment instanceof EmbeddedSentinel) {
             Backstage.findMasterOfSlot(deployment, 0).ifPresent(master -> nodes.set(0, addressOf(master)));
         }
     }
 
-    /** Who serves a slot, as far as it knows; any node where it does not. */
+    /** Returns the cached owner of a slot, or the first node if the owner is unknown. */
     Address ownerOf(int slot) {
         askSentinels();
         Address owner = slot < 0 ? null : owners[slot];
@@ -63,7 +63,7 @@ final class KnownNodes {
         owners[slot] = owner;
     }
 
-    /** A node's name and address, as its {@code toString} has them; the address alone of what is no node. */
+    /** Returns the node's name and address, or only the address if no node has it. */
     String nameOf(Address address) {
         return deployment.nodes().stream()
                 .filter(node -> addressOf(node).equals(address))
@@ -72,7 +72,7 @@ final class KnownNodes {
                 .orElseGet(address::toString);
     }
 
-    /** The next node after one in the nodes' order that is none of these; null when there is none. */
+    /** Returns the next node after {@code address} that is not excluded, or null if there is none. */
     @Nullable
     Address nextAfter(Address address, Set<Address> but) {
         askSentinels();

@@ -5,7 +5,7 @@ import io.clusterjar.client.RespLink;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.protocol.RespWriter;
 
-/** What a connection says first to nodes that have a password. What a node has against it the next command hears. */
+/** The AUTH request of a new connection. Its reply is ignored; the next command reports any authentication error. */
 record Login(String password) implements RespLink.Request {
     @Override
     public void write(RespWriter out) {

@@ -3,7 +3,7 @@ package io.clusterjar.simulation.client;
 import io.clusterjar.ClusterjarException;
 
 /**
- * A command reached no node in time, and was certainly not carried out.
+ * Thrown when a command reached no node within the timeout. The command was not executed, so a retry is safe.
  *
  * @since 0.1.0
  */

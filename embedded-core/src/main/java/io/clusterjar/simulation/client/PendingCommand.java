@@ -7,6 +7,7 @@ import io.clusterjar.net.Address;
 import io.clusterjar.net.CloseCause;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.protocol.RespWriter;
+import io.clusterjar.time.Durations;
 import io.clusterjar.time.Timers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,19 +19,19 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One command on its way: from node to node where it is redirected or a node cannot be reached, until there is a reply,
- * or its time is up. It is sent again only where it was certainly not carried out.
+ * A command in flight. It follows redirects and tries other nodes until it gets a reply or times out. It is retried
+ * only when it was certainly not executed.
  */
 final class PendingCommand implements RespLink.Request {
     private static final int MAX_REDIRECTS = 16;
-    /** Pause before those nodes are tried again that could not be reached, and after a slot's move was half done. */
+    /** Delay before retrying unreachable nodes, and after TRYAGAIN. */
     private static final long PAUSE_MS = 100;
 
     private static final byte[] ASKING = {'A', 'S', 'K', 'I', 'N', 'G'};
 
-    /** Hears what came of a command, before its future does. */
+    /** A listener that is notified before the command's future completes. */
     interface Ending {
-        /** It has ended, with a value or with a failure. */
+        /** Called with the command's value or failure. */
         void ended(@Nullable Object value, @Nullable RuntimeException failure);
     }
 
@@ -58,7 +59,7 @@ final class PendingCommand implements RespLink.Request {
         return future;
     }
 
-    /** Who answered, or was asked last. */
+    /** Returns the node that replied or was tried last. */
     Address target() {
         return target;
     }
@@ -67,7 +68,7 @@ final class PendingCommand implements RespLink.Request {
         listeners.add(listener);
     }
 
-    /** Asks this node first. */
+    /** Sets the node to try first. */
     void aimAt(Address node) {
         target = node;
     }
@@ -97,19 +98,19 @@ final class PendingCommand implements RespLink.Request {
         at.submit(this);
     }
 
-    /** Tries again in a while. */
+    /** Retries after a delay. */
     private void again() {
         link = null;
         sent = false;
         client.after(PAUSE_MS, this::go);
     }
 
-    // ---- what the connection says
+    // ---- connection callbacks
 
     @Override
     public void write(RespWriter out) {
         if (future.isDone()) {
-            return; // its time was up while the connection was made, and its client was told that it reached nobody
+            return; // timed out while connecting, and already reported as not executed
         }
         sent = true;
         if (asking) {
@@ -182,7 +183,7 @@ final class PendingCommand implements RespLink.Request {
 
     @Override
     public void onNotSent(CloseCause cause) {
-        trouble = client.known().nameOf(target) + " " + words(cause);
+        trouble = "the connection to " + client.known().nameOf(target) + " " + words(cause);
         unreachable.add(target);
         go();
     }
@@ -210,13 +211,13 @@ final class PendingCommand implements RespLink.Request {
         if (future.isDone()) {
             return;
         }
-        String within = " within " + limitMs + " ms";
+        String within = " within " + Durations.formatMs(limitMs);
         if (sent && link != null) {
             finish(
                     null,
-                    new UnknownOutcomeException(
-                            this + " was sent to " + client.known().nameOf(target) + ", no reply came" + within));
-            link.end(CloseCause.TIMED_OUT); // its reply must not be taken for that of a later command
+                    new UnknownOutcomeException(this + " was sent to "
+                            + client.known().nameOf(target) + ", but no reply arrived" + within));
+            link.end(CloseCause.TIMED_OUT); // a late reply must not be matched to a later command
         } else {
             finish(
                     null,

@@ -20,6 +20,7 @@ import io.clusterjar.runtime.SteppedWorld;
 import io.clusterjar.runtime.strand.Signal;
 import io.clusterjar.runtime.strand.VirtualClient;
 import io.clusterjar.slot.Slots;
+import io.clusterjar.time.Durations;
 import io.clusterjar.time.TimeLimits;
 import io.clusterjar.time.Timers;
 import java.time.Duration;
@@ -35,10 +36,9 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client inside a simulation: it stands at an endpoint of its own in the virtual network, follows redirects, connects
- * again, and says honestly what it knows of a command that got no reply. Of a standalone deployment it knows the first
- * master alone; where there are sentinels, it asks whom they name for the first of their masters' names, for each
- * command anew. It knows the deployment's password.
+ * A Redis client that runs in virtual time, with its own network endpoint. It authenticates with the deployment's
+ * password, follows redirects and reconnects. In a standalone deployment it uses the initial master. With sentinels, it
+ * looks up the master of the first master name for each command.
  *
  * <pre>{@code
  * SimulatedClient client = run.client("c1");
@@ -50,42 +50,38 @@ import org.jspecify.annotations.Nullable;
  * client.executeAsync("INCR", "visits").thenAccept(visits -> ...);   // needs no thread
  * }</pre>
  *
- * <p>Blocking calls are for threads of the run ({@code run.thread(name, body)}) and, outside of a run, for the thread
- * that owns the cluster; there they let time pass. A task of {@code run.schedule(delay, task)} cannot wait: it uses
- * {@link #executeAsync}. A command that fails throws one of
+ * <p>Call blocking methods from a simulated thread or, outside a run, from the thread that owns the deployment.
+ * Scheduled tasks must use {@link #executeAsync}. A command is retried only if it was certainly not executed. A failed
+ * command throws one of these exceptions:
  *
  * <ul>
- *   <li>{@link io.clusterjar.RedisErrorException}: a node refused it, it was not carried out;
- *   <li>{@link NotReachedException}: it reached nobody in time, it was not carried out;
- *   <li>{@link UnknownOutcomeException}: it was sent, and the reply did not come.
+ *   <li>{@link io.clusterjar.RedisErrorException}: a node replied with an error.
+ *   <li>{@link NotReachedException}: the command reached no node in time and was not executed.
+ *   <li>{@link UnknownOutcomeException}: the command was sent, but no reply arrived.
  * </ul>
- *
- * <p>It is sent again only where it was certainly not carried out: after a redirect, or when a node could not be
- * reached.
  *
  * @since 0.1.0
  */
 public final class SimulatedClient {
-    /** How long a command may take, connecting and redirects included, unless said otherwise. */
+    /** The default command timeout, which includes connecting and redirects. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
 
     private static final long MOST_CONNECT_MS = 1_000;
     private static final Duration FUTURES_LIMIT = Duration.ofHours(1);
 
-    /** What a task that waits is told. */
+    /** The error message suffix for a blocking call made where blocking is not allowed. */
     private static final String HERE =
-            " here: this is a task of run.schedule(..), a callback, a condition or an invariant, and time stands "
-                    + "still until it returns; say executeAsync(..).thenAccept(..), or wait on a thread: "
-                    + "run.thread(name, body)";
+            " here: scheduled tasks, callbacks, conditions and invariants must not block; use "
+                    + "executeAsync(..).thenAccept(..) or run.thread(name, body)";
 
     private final RedisDeployment deployment;
     private final VirtualClient process;
     private final ClientView view;
     private final Map<Address, RespLink> links = new LinkedHashMap<>();
-    /** To whom the connection that is open has written. */
+    /** The nodes that have received a write over the current connection. */
     private final Set<Address> written = new LinkedHashSet<>();
 
-    /** Where the keys of requests are, and what these do; null until a node was there to say it. */
+    /** Key positions and flags of commands; null until a running node provides its command table. */
     private @Nullable Requests requests;
 
     private final KnownNodes known;
@@ -103,79 +99,79 @@ public final class SimulatedClient {
     }
 
     /**
-     * A client of a cluster in virtual time, outside of a run.
+     * Creates a client for a virtual-time deployment outside a simulation run.
      *
-     * @param name letters, digits, {@code -} and {@code _}; faults know it by {@code client:name}
-     * @throws IllegalArgumentException when the cluster lives in real time
+     * @param name letters, digits, {@code -} and {@code _}; the endpoint is named {@code client:name}
+     * @throws IllegalArgumentException if the deployment runs in real time
      */
     public static SimulatedClient of(RedisDeployment deployment, String name) {
         Objects.requireNonNull(deployment, "deployment");
         return new SimulatedClient(deployment, name);
     }
 
-    // ---- who it is
+    // ---- identity and settings
 
-    /** Its name. */
+    /** Returns the client's name. */
     public String name() {
         return process.name();
     }
 
-    /** What it is a client of. */
+    /** Returns the deployment that this client connects to. */
     public RedisDeployment deployment() {
         return deployment;
     }
 
-    /** Where it stands in the network, for faults: {@code network().partition(client.view(), node)}. */
+    /** Returns the client's network endpoint, for faults such as {@code network().partition(client.view(), node)}. */
     public ClientView view() {
         return view;
     }
 
-    /** Stands on a node's side from now on: faults that name the node concern this client as well. */
+    /** Places the client beside a node, so that network faults on the node also affect the client. */
     public SimulatedClient placeWith(ClusterNode node) {
         view.placeWith(node);
         neighbour = node;
         return this;
     }
 
-    /** Stands on nobody's side, as it does at first. */
+    /** Undoes {@link #placeWith}. A new client is not placed beside any node. */
     public SimulatedClient placeAlone() {
         view.placeAlone();
         neighbour = null;
         return this;
     }
 
-    /** The node on whose side it stands; null on nobody's. */
+    /** Returns the node set by {@link #placeWith}, or null if there is none. */
     public @Nullable ClusterNode neighbour() {
         return neighbour;
     }
 
-    /** How long a command may take. */
+    /** Returns the command timeout. */
     public Duration timeout() {
         return timeout;
     }
 
     /**
-     * Lets commands that begin from now on take so long at most.
+     * Sets the timeout for subsequent commands.
      *
      * @param limit 1 ms or more
      */
     public SimulatedClient timeout(Duration limit) {
         if (TimeLimits.check("limit", limit).toMillis() < 1) {
-            throw new IllegalArgumentException("limit=" + limit + " is not 1 ms or more");
+            throw new IllegalArgumentException("limit=" + Durations.format(limit) + " must be 1ms or more");
         }
         timeout = limit;
         return this;
     }
 
     /**
-     * Records in {@code history} from now on what it asks and is told: {@code GET}, {@code SET}, {@code DEL} of one
-     * key, {@code INCR}, {@code INCRBY}, {@code SADD} of one member, {@code SMEMBERS}, {@code RPUSH} of one element,
-     * {@code LRANGE 0 -1}. Other commands leave no trace. What was refused or reached nobody is recorded as failed,
-     * what got no reply as unknown; an acknowledgement names its node and that node's replication offset at the time at
-     * which it came. A {@code GET} is that of a counter where the history increments the key and never sets it.
+     * Records subsequent commands in a history: {@code GET}, {@code SET}, {@code INCR}, {@code INCRBY},
+     * {@code SMEMBERS}, {@code LRANGE 0 -1}, and {@code DEL}, {@code SADD} and {@code RPUSH} with one key, member or
+     * element. Rejected and unsent commands are recorded as failed, and unanswered ones as unknown. An acknowledgement
+     * includes the node and its replication offset at the time of the reply. A {@code GET} counts as a counter read if
+     * the history increments the key and never sets it.
      *
-     * <p>Checkers judge a key wrongly that is changed by commands which leave no trace, such as {@code SET .. PX},
-     * {@code EXPIRE}, {@code DECR} or a script: it does not belong in a history.
+     * <p>Other commands, such as {@code SET .. PX}, {@code EXPIRE}, {@code DECR} and scripts, are not recorded. Do not
+     * use them on recorded keys, because checkers would reach wrong verdicts.
      */
     public SimulatedClient recordIn(History history) {
         writer.in(history);
@@ -185,7 +181,7 @@ public final class SimulatedClient {
     // ---- commands
 
     /**
-     * Runs a command on the node that serves its key.
+     * Executes a command on the node that serves its key.
      *
      * @return a {@code String}, {@code Long}, {@code Double}, {@code Boolean}, {@code List}, {@code Map}, {@code Set}
      *     or null
@@ -202,15 +198,14 @@ public final class SimulatedClient {
     }
 
     /**
-     * Begins a command; the future is completed in the client's turn, with what {@link #execute} returns or throws.
-     * Several may be under way. To wait for it take {@link #await}: its own methods would wait in real time, in which
-     * nothing happens.
+     * Sends a command without blocking. The future completes with the result or exception of {@link #execute}. Wait for
+     * it with {@link #await}: its own {@code get} and {@code join} would stall the simulation.
      */
     public CompletableFuture<@Nullable Object> executeAsync(String... words) {
         return begin(null, words);
     }
 
-    /** As {@link #executeAsync(String...)}, but asks {@code first} before anybody else, whoever serves the key. */
+    /** Sends a command like {@link #executeAsync(String...)}, but tries {@code first} regardless of the key. */
     public CompletableFuture<@Nullable Object> executeAsync(ClusterNode first, String... words) {
         return begin(new Address(first.host(), first.port()), words);
     }
@@ -231,19 +226,19 @@ public final class SimulatedClient {
         return command.future();
     }
 
-    /** Whether a request that was answered can have changed data. */
+    /** Returns true if the request can modify data. */
     private boolean mayWrite(byte[]... words) {
         Requests table = look(words);
         return table != null && table.mayWrite();
     }
 
-    /** The slot of a request's first key; -1 when it has none. */
+    /** Returns the slot of the request's first key, or -1 if it has no key. */
     int slotOf(byte[]... words) {
         Requests table = words.length == 0 ? null : look(words);
         return table == null ? -1 : table.slotOf(words);
     }
 
-    /** Looks a request up in the nodes' own table, the same on all; null when no node has lived so far. */
+    /** Looks up a request in the nodes' command table. Returns null if no node has been available yet. */
     private @Nullable Requests look(byte[]... words) {
         if (requests == null) {
             requests = Backstage.of(deployment, Launcher.class).members().stream()
@@ -259,9 +254,9 @@ public final class SimulatedClient {
     }
 
     /**
-     * Waits for a future in virtual time; what it failed with, this throws.
+     * Waits for a future in virtual time, and returns its value or throws its exception.
      *
-     * @throws IllegalStateException when it is not complete within an hour of cluster time
+     * @throws IllegalStateException if it does not complete within one hour of virtual time
      */
     public <T extends @Nullable Object> T await(CompletableFuture<T> future) {
         if (!future.isDone()) {
@@ -272,7 +267,7 @@ public final class SimulatedClient {
             var unused = future.whenComplete((value, failure) -> done.raise());
             if (!done.await(FUTURES_LIMIT) && !future.isDone()) {
                 throw new IllegalStateException(
-                        "the future was not complete within " + FUTURES_LIMIT + " of cluster time");
+                        "The future did not complete within " + Durations.format(FUTURES_LIMIT) + " of virtual time");
             }
         }
         try {
@@ -285,67 +280,61 @@ public final class SimulatedClient {
         }
     }
 
-    /** {@code GET}. */
+    /** Executes {@code GET} and returns the value, or null if the key does not exist. */
     public @Nullable String get(String key) {
         return (String) execute("GET", key);
     }
 
-    /** {@code SET}. */
+    /** Executes {@code SET}. */
     public void set(String key, String value) {
         execute("SET", key, value);
     }
 
-    /** {@code DEL}; whether the key was there. */
+    /** Executes {@code DEL} and returns true if the key existed. */
     public boolean del(String key) {
         return number("DEL", key) == 1;
     }
 
-    /** {@code INCR}; the new value. */
+    /** Executes {@code INCR} and returns the new value. */
     public long incr(String key) {
         return number("INCR", key);
     }
 
-    /** {@code INCRBY}; the new value. */
+    /** Executes {@code INCRBY} and returns the new value. */
     public long incrBy(String key, long amount) {
         return number("INCRBY", key, Long.toString(amount));
     }
 
-    /** {@code SADD}; whether the member was not there before. */
+    /** Executes {@code SADD} and returns true if the member is new. */
     public boolean sadd(String key, String member) {
         return number("SADD", key, member) == 1;
     }
 
-    /** {@code SMEMBERS}. */
+    /** Executes {@code SMEMBERS} and returns the members. */
     public List<String> smembers(String key) {
         return texts(execute("SMEMBERS", key));
     }
 
-    /** {@code RPUSH}; the new length. */
+    /** Executes {@code RPUSH} and returns the new length. */
     public long rpush(String key, String element) {
         return number("RPUSH", key, element);
     }
 
-    /** {@code LRANGE key 0 -1}. */
+    /** Executes {@code LRANGE key 0 -1} and returns the elements. */
     public List<String> elements(String key) {
         return texts(execute("LRANGE", key, "0", "-1"));
     }
 
-    /**
-     * {@code EVAL}, on the node that serves the first of {@code keys}.
-     *
-     * @return what {@link #execute} would
-     */
+    /** Executes {@code EVAL} on the node that serves the first key, and returns the reply like {@link #execute}. */
     public @Nullable Object eval(String script, List<String> keys, String... arguments) {
         return execute(ScriptCall.words(script, keys, arguments));
     }
 
     /**
-     * {@code WAIT}; how many replicas have acknowledged what this client wrote to the node that serves {@code key}.
-     * Redis tells it of what came over the same connection, and of all before that: where the connection was lost, the
-     * client has to write once more before it can ask, and something that changes the data.
+     * Executes {@code WAIT} on the node that serves {@code key}, and returns the number of replicas that acknowledged.
+     * {@code WAIT} applies to the current connection, so after a reconnect the client must first modify data again.
      *
-     * @throws UnknownOutcomeException when it has not written over the connection that is open, or none is, or no
-     *     answer comes
+     * @throws UnknownOutcomeException if the client has not written over the current connection, or no reply arrives
      */
     public long waitFor(String key, int replicas, Duration limit) {
         if (!process.strands().mayWait()) {
@@ -353,8 +342,8 @@ public final class SimulatedClient {
         }
         Address master = known.ownerOf(Slots.slotOf(Bytes.utf8(key)));
         if (!written.contains(master)) {
-            throw new UnknownOutcomeException(name() + ": WAIT tells of what came over its own connection, and "
-                    + "nothing was written over one to " + known.nameOf(master) + " that is still open");
+            throw new UnknownOutcomeException(name() + ": WAIT covers only writes on the current connection, and "
+                    + "there are none to " + known.nameOf(master) + "; write again first");
         }
         PendingCommand wait = new PendingCommand(
                 this,
@@ -370,7 +359,7 @@ public final class SimulatedClient {
         if (execute(words) instanceof Long value) {
             return value;
         }
-        throw new IllegalStateException(words[0] + " was not answered with an integer");
+        throw new IllegalStateException(words[0] + " did not return an integer");
     }
 
     static List<String> texts(@Nullable Object reply) {
@@ -382,25 +371,24 @@ public final class SimulatedClient {
     }
 
     /**
-     * Drops all its connections at once, as a process does that dies; what is under way has an unknown outcome. The
-     * next command connects anew.
+     * Resets all connections, as a client crash would. Commands in flight have an unknown outcome. The next command
+     * reconnects.
      */
     public void disconnect() {
         new ArrayList<>(links.values()).forEach(link -> link.end(CloseCause.RESET));
     }
 
-    // ---- for its commands
+    // ---- used by PendingCommand
 
     Timers.Timer after(long delayMs, Runnable task) {
         return process.timers().after(delayMs, task);
     }
 
-    /** Whom it can ask. */
     KnownNodes known() {
         return known;
     }
 
-    /** Forgets a connection that has ended. */
+    /** Removes a connection when it closes. */
     private final class LinkOwner implements RespLink.Owner {
         private final Address address;
 
@@ -416,7 +404,7 @@ public final class SimulatedClient {
 
         @Override
         public void onNonsense(ProtocolError error) {
-            throw error; // a node that says such things fails the run
+            throw error; // a protocol error fails the run
         }
     }
 

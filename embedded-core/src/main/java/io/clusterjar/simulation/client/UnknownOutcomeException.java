@@ -3,8 +3,8 @@ package io.clusterjar.simulation.client;
 import io.clusterjar.ClusterjarException;
 
 /**
- * A command was sent and its reply did not come: the connection was lost, or the time was up. Nobody knows whether it
- * was carried out, or whether it will be; a client that sends it again may do it twice.
+ * Thrown when a command was sent, but the connection was lost or the timeout expired before a reply arrived. The
+ * command may have been executed, or may still be. A retry can execute it twice.
  *
  * @since 0.1.0
  */

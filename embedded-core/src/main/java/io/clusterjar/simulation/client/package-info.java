@@ -1,7 +1,4 @@
-/**
- * Clients in virtual time, which say honestly what they know of a command that got no reply. Knows nothing of runs and
- * their faults.
- */
+/** A Redis client for virtual time that distinguishes failed commands from commands with an unknown outcome. */
 @NullMarked
 package io.clusterjar.simulation.client;
 

@@ -10,10 +10,7 @@ import io.clusterjar.persistence.FaultyDisk;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/**
- * A fault that takes an operator to mend, and some time: once it is closed he tries again and again, as far as the
- * cluster lets him, until all is done. Until then it is in force.
- */
+/** A fault whose repair takes time. After it is closed, it retries the repair and stays active until that succeeds. */
 final class Errand implements Fault {
     private static final Duration PERIOD = Duration.ofMillis(500);
 
@@ -23,14 +20,14 @@ final class Errand implements Fault {
     private boolean begun;
     private volatile boolean done;
 
-    /** @param attempt does what can be done now, and says whether that was all; called while all nodes stand still */
+    /** @param attempt makes progress and returns true when finished; called while no node is executing */
     Errand(RedisDeployment deployment, String description, BooleanSupplier attempt) {
         this.deployment = deployment;
         this.description = description;
         this.attempt = attempt;
     }
 
-    /** Orders something of a node that runs; whether it obeyed. */
+    /** Sends an administrative command to a running node, and returns true if it succeeded. */
     static boolean orders(ClusterNode node, String... words) {
         try {
             var unused = Backstage.administer(node, words);
@@ -38,10 +35,10 @@ final class Errand implements Fault {
         } catch (RedisErrorException refused) {
             node.deployment()
                     .timeline()
-                    .note(node.name() + " refuses " + String.join(" ", words) + ": " + refused.getMessage());
+                    .note(node.name() + " rejected " + String.join(" ", words) + ": " + refused.getMessage());
             return false;
         } catch (FaultyDisk.DiskFailure ended) {
-            return false; // it could not write down what it was told, and ends
+            return false; // the node could not persist the change and exits
         }
     }
 

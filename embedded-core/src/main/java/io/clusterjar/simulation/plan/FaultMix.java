@@ -9,84 +9,75 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Draws a plan of faults for each seed: so many a minute, of kinds by their weights. Immutable.
+ * An immutable generator of fault plans. For each seed it picks faults at a given rate, by weighted kind.
  *
  * <pre>{@code
  * FaultMix.standard().perMinute(12).weight(Kind.CRASH, 0).weight(Kind.SLOW, 20)
  * }</pre>
  *
- * <p>Text form, which {@code toString} gives: {@code standard perMinute=12.0 crash=0 slow=20}, with what differs from
- * the standard.
+ * <p>The text form lists the differences from the standard mix: {@code standard perMinute=12.0 crash=0 slow=20}.
  *
- * <p>The budget: faults that stop a node (crashes, pauses, disks that fail) never concern so many nodes at once that a
- * majority of them, or of the first masters, would be missing; one that would is left out. Partitions may take the
- * quorum away; that is what they are for, and they end.
+ * <p>Faults that stop nodes (crashes, pauses and disk failures) are skipped if they would leave no majority of the
+ * nodes or of the initial masters running. Partitions may still remove the quorum temporarily.
  *
- * <p>A plan has 100,000 steps at most, which is eleven days at the standard pace; after them nothing breaks any more.
+ * <p>A plan has at most 100,000 steps, which is eleven days at the standard rate.
  *
  * @since 0.1.0
  */
 public final class FaultMix implements FaultSource {
-    /** The word that the text form begins with. */
+    /** The first word of the text form. */
     static final String STANDARD = "standard";
 
-    /** How many faults begin in a minute of cluster time, about. */
     private static final double STANDARD_PER_MINUTE = 6;
 
     private static final String PACE = "perMinute";
     private static final int MAX_WEIGHT = 1_000_000;
 
-    /**
-     * What happens to a cluster, and how often in the standard mix: a kind of weight 4 comes twice as often as one of
-     * weight 2.
-     */
+    /** A kind of generated fault. A kind with weight 4 occurs twice as often as one with weight 2. */
     public enum Kind {
-        /** Some nodes, fewer than half, are cut off from everybody else, clients included. */
+        /** Isolates fewer than half of the nodes from all other nodes and clients. */
         ISOLATION(4),
-        /** The nodes fall into two parts that cannot reach each other, on some planes or all, one way or both. */
+        /** Splits the nodes into two groups, on some or all planes, in one or both directions. */
         HALVES(2),
-        /** As {@link #ISOLATION}, but on some planes or all, one way or both, and failing in any way. */
+        /** Like {@link #ISOLATION}, with random planes, direction and cut mode. */
         CUT(2),
-        /** Two nodes cannot reach each other. */
+        /** Partitions two nodes from each other. */
         PAIR(2),
-        /** Nodes are cut off one after the other, and come back in another order. */
+        /** Isolates nodes one by one, and reconnects them in a different order. */
         SWIZZLE(2),
-        /** Every node sees a majority, but no two see the same. */
+        /** Partitions a ring of nodes so that each reaches a different majority. */
         RING(2),
-        /** Two halves that only one node can reach. */
+        /** Splits the nodes into two groups, with one node that reaches both. */
         BRIDGE(2),
-        /** Links that work for a while, then not for a while. */
+        /** Makes links alternate between up and down. */
         FLAKY(2),
-        /** Links that lose segments. */
+        /** Adds packet loss. */
         LOSSY(2),
-        /** Links that take long. */
+        /** Adds latency. */
         SLOW(2),
-        /** Links that let little through. */
+        /** Limits bandwidth. */
         NARROW(2),
-        /** A process or a machine dies, and is started again. */
+        /** Crashes a process or cuts its power, then restarts it. */
         CRASH(4),
-        /** A process stands still. */
+        /** Pauses a process. */
         PAUSE(2),
-        /** A clock that is wrong. */
+        /** Offsets a node's wall clock. */
         SKEW(1),
-        /** A clock that runs too fast or too slow. */
+        /** Makes a node's clocks run fast or slow. */
         DRIFT(1),
-        /** A disk that is slow, full, or fails; a node that it ends is started again when it works. */
+        /** Makes a disk slow, full or failing. A node that exits as a result restarts afterwards. */
         DISK(2),
-        /** Single messages of the cluster bus are late, lost or doubled. */
+        /** Delays, drops or duplicates cluster bus messages. */
         MESSAGES(2),
-        /** A replica is ordered to take its master's place, with the master's consent or without. */
+        /** Starts a manual failover, coordinated or forced. */
         FAILOVER(2),
-        /** A slot moves from one master to another. */
+        /** Migrates a slot to another master. */
         MOVE(2),
-        /** A parameter has another value. */
+        /** Changes a configuration parameter temporarily. */
         CONFIG(1),
-        /** A replica's machine is lost with its disk, and replaced. */
+        /** Replaces a replica with an empty node. */
         WIPE(1),
-        /**
-         * Single requests of clients are refused, late, or end their connection or their node at an exact moment. Not in
-         * the standard mix: give it a weight.
-         */
+        /** Rejects or delays requests, or drops a connection or crashes a node during one. Off by default. */
         REQUESTS(0);
 
         private final int standardWeight;
@@ -95,7 +86,7 @@ public final class FaultMix implements FaultSource {
             this.standardWeight = standardWeight;
         }
 
-        /** Its weight in {@link FaultMix#standard}. */
+        /** Returns this kind's weight in {@link FaultMix#standard}. */
         public int standardWeight() {
             return standardWeight;
         }
@@ -114,7 +105,7 @@ public final class FaultMix implements FaultSource {
         this.weights = Collections.unmodifiableMap(weights);
     }
 
-    /** Everything that happens to a cluster in production, at a pace at which it has time to react, mostly. */
+    /** Returns the standard mix: all kinds except {@link Kind#REQUESTS}, at six faults per minute. */
     public static FaultMix standard() {
         EnumMap<Kind, Integer> weights = new EnumMap<>(Kind.class);
         for (Kind kind : Kind.values()) {
@@ -123,7 +114,7 @@ public final class FaultMix implements FaultSource {
         return new FaultMix(STANDARD_PER_MINUTE, weights);
     }
 
-    /** Only these kinds, each as often as the others, at the standard pace. */
+    /** Returns a mix of only these kinds, with equal weights, at the standard rate. */
     public static FaultMix of(Kind first, Kind... others) {
         Objects.requireNonNull(first, "first");
         Objects.requireNonNull(others, "others");
@@ -134,21 +125,21 @@ public final class FaultMix implements FaultSource {
         return new FaultMix(STANDARD_PER_MINUTE, weights);
     }
 
-    /** Nothing. */
+    /** Returns a mix that generates no faults. */
     public static FaultMix none() {
         return standard().perMinute(0);
     }
 
     /**
-     * Reads the text form.
+     * Parses the text form.
      *
-     * @throws IllegalArgumentException saying what cannot be read
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static FaultMix parse(String text) {
         Objects.requireNonNull(text, "text");
         String[] words = text.trim().split("\\s+");
         if (!words[0].equals(STANDARD)) {
-            throw new IllegalArgumentException("mix=" + text + " does not begin with " + STANDARD);
+            throw new IllegalArgumentException("mix=" + text + " must start with " + STANDARD);
         }
         FaultMix mix = standard();
         for (String word : Arrays.asList(words).subList(1, words.length)) {
@@ -160,7 +151,7 @@ public final class FaultMix implements FaultSource {
                         ? mix.perMinute(Double.parseDouble(number))
                         : mix.weight(kind(name), Integer.parseInt(number));
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException("mix=" + text + ": " + word + " holds no number", e);
+                throw new IllegalArgumentException("mix=" + text + ": " + word + " must have the form name=number", e);
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("mix=" + text + ": " + e.getMessage(), e);
             }
@@ -175,41 +166,41 @@ public final class FaultMix implements FaultSource {
             }
         }
         throw new IllegalArgumentException(
-                "kind=" + name + " is neither " + PACE + " nor one of " + Arrays.toString(Kind.values()));
+                "kind=" + name + " must be " + PACE + " or one of " + Arrays.toString(Kind.values()));
     }
 
     /**
-     * The same at another pace.
+     * Returns a copy with a different rate.
      *
-     * @param faults how many begin in a minute of cluster time, about; 0 or more
+     * @param faults the average number of faults per minute of virtual time; 0 or more
      */
     public FaultMix perMinute(double faults) {
         if (!(faults >= 0)) {
-            throw new IllegalArgumentException("faults=" + faults + " is not 0 or more");
+            throw new IllegalArgumentException("faults=" + faults + " must be 0 or more");
         }
         return new FaultMix(faults, weights);
     }
 
     /**
-     * The same with another weight for a kind.
+     * Returns a copy with a different weight for one kind.
      *
-     * @param weight 0 for never, up to 1,000,000
+     * @param weight 0 to 1,000,000; 0 disables the kind
      */
     public FaultMix weight(Kind kind, int weight) {
         if (weight < 0 || weight > MAX_WEIGHT) {
-            throw new IllegalArgumentException("weight=" + weight + " is not within 0 to " + MAX_WEIGHT);
+            throw new IllegalArgumentException("weight=" + weight + " must be between 0 and " + MAX_WEIGHT);
         }
         EnumMap<Kind, Integer> changed = new EnumMap<>(weights);
         changed.put(kind, weight);
         return new FaultMix(perMinute, changed);
     }
 
-    /** How often each kind comes, against the others. */
+    /** Returns the relative weight of each kind. */
     public Map<Kind, Integer> weights() {
         return weights;
     }
 
-    /** How many faults begin in a minute of cluster time, about. */
+    /** Returns the average number of faults per minute of virtual time. */
     public double perMinute() {
         return perMinute;
     }

@@ -1,6 +1,7 @@
 package io.clusterjar.simulation.plan;
 
 import io.clusterjar.base.TextHash;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,14 +11,15 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * What is broken in a run, and when: steps in the order of their beginnings. Steps know nothing of each other, so that
- * any of them can be left out. Text form: a step a line, as in {@code @5000+20000 cut node-1,client(inside) rest};
- * {@link FaultText} tells the faults, {@link Selector} whom they can be about.
+ * An immutable schedule of faults, ordered by start time. Steps are independent, so any of them can be removed.
+ *
+ * <p>The text form has one step per line, such as {@code @5000+20000 cut node-1,client(inside) rest}. See
+ * {@link FaultText} for the faults and {@link Selector} for their targets.
  *
  * @since 0.1.0
  */
 public final class FaultPlan implements FaultSource {
-    /** Nothing is broken. */
+    /** The empty plan. */
     public static final FaultPlan NONE = new FaultPlan(List.of());
 
     private final List<FaultStep> steps;
@@ -26,13 +28,13 @@ public final class FaultPlan implements FaultSource {
         this.steps = steps;
     }
 
-    /** A plan of these steps. */
+    /** Returns a plan of these steps, sorted by start time. */
     public static FaultPlan of(FaultStep... steps) {
         Objects.requireNonNull(steps, "steps");
         return of(Arrays.asList(steps));
     }
 
-    /** A plan of these steps. */
+    /** Returns a plan of these steps, sorted by start time. */
     public static FaultPlan of(List<FaultStep> steps) {
         Objects.requireNonNull(steps, "steps");
         List<FaultStep> sorted = new ArrayList<>(steps);
@@ -41,10 +43,9 @@ public final class FaultPlan implements FaultSource {
     }
 
     /**
-     * Reads the text form; steps are separated by line ends or by {@code ;}. Lines that begin with {@code #} are
-     * remarks.
+     * Parses the text form. Line breaks or {@code ;} separate steps. Lines that start with {@code #} are comments.
      *
-     * @throws IllegalArgumentException naming the step that cannot be read
+     * @throws IllegalArgumentException if a step is malformed
      */
     public static FaultPlan parse(String text) {
         Objects.requireNonNull(text, "text");
@@ -57,12 +58,12 @@ public final class FaultPlan implements FaultSource {
                 .toList());
     }
 
-    /** The steps. */
+    /** Returns the steps, ordered by start time. */
     public List<FaultStep> steps() {
         return steps;
     }
 
-    /** This plan with one step more. */
+    /** Returns a copy with one more step. */
     public FaultPlan with(Duration at, Duration lasting, FaultSpec fault) {
         List<FaultStep> more = new ArrayList<>(steps);
         more.add(new FaultStep(at, lasting, fault));
@@ -70,9 +71,9 @@ public final class FaultPlan implements FaultSource {
     }
 
     /**
-     * Checks that each step can do something.
+     * Validates the steps against a topology.
      *
-     * @throws IllegalArgumentException naming the step that never can, such as one that finds nobody
+     * @throws IllegalArgumentException if a step can never have an effect, for example because its node does not exist
      */
     public void check(Topology topology) {
         Objects.requireNonNull(topology, "topology");
@@ -84,30 +85,26 @@ public final class FaultPlan implements FaultSource {
     }
 
     /**
-     * Checks that each step does something in a run of that length.
+     * Validates the steps against the duration of a run.
      *
-     * @throws IllegalArgumentException naming the step that would begin only after the end, or that cuts somebody off
-     *     from himself
+     * @throws IllegalArgumentException if a step starts too late, or partitions a side from itself
      */
     public void check(Duration duration) {
         Objects.requireNonNull(duration, "duration");
         for (FaultStep step : steps) {
             if (step.at().compareTo(duration) >= 0) {
-                throw new IllegalArgumentException("step=" + step + " would never begin: the run is healed after "
-                        + duration.toMillis() + " ms; say a longer duration, or an earlier beginning");
+                throw new IllegalArgumentException("step=" + step + " would never start: the fault phase ends after "
+                        + Durations.format(duration) + "; increase the duration or start the step earlier");
             }
             if (step.fault() instanceof FaultSpec.Partition cut && cut.a().equals(cut.b())
                     || step.fault() instanceof FaultSpec.Bridge bridge
                             && bridge.a().equals(bridge.b())) {
-                throw new IllegalArgumentException("step=" + step + " cuts nobody off: both sides are the same");
+                throw new IllegalArgumentException("step=" + step + " has no effect: both sides are the same");
             }
         }
     }
 
-    /**
-     * What is left of it in another cluster: steps that are about nobody there are left out, and so are nodes that are
-     * not there.
-     */
+    /** Returns this plan without the nodes and steps that do not apply to the topology. */
     public FaultPlan within(Topology topology) {
         Objects.requireNonNull(topology, "topology");
         List<FaultStep> left = new ArrayList<>();
@@ -124,7 +121,7 @@ public final class FaultPlan implements FaultSource {
         return of(left);
     }
 
-    /** A number that two plans share only if they are the same, but for one chance in 2<sup>64</sup>. */
+    /** Returns a 64-bit hash of the text form. */
     public long hash() {
         return TextHash.of(toString());
     }
@@ -136,7 +133,7 @@ public final class FaultPlan implements FaultSource {
         return this;
     }
 
-    /** The steps in one line. */
+    /** Returns the text form on one line, with steps separated by semicolons. */
     public String inOneLine() {
         return steps.stream().map(FaultStep::toString).collect(Collectors.joining("; "));
     }

@@ -4,21 +4,21 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Where the plan of a run comes from: one that is written by hand, or a mix that draws one for each seed.
+ * The source of a run's faults: a fixed {@link FaultPlan} or a generating {@link FaultMix}.
  *
  * @since 0.1.0
  */
 public sealed interface FaultSource permits FaultPlan, FaultMix {
     /**
-     * Reads the text form of either: {@code standard perMinute=12 crash=0} is a mix, all else are the steps of a plan.
+     * Parses a mix if the text starts with the word {@code standard}, otherwise a plan.
      *
-     * @throws IllegalArgumentException saying what cannot be read
+     * @throws IllegalArgumentException if the text is malformed
      */
     static FaultSource parse(String text) {
         Objects.requireNonNull(text, "text");
         return text.trim().split("\\s", 2)[0].equals(FaultMix.STANDARD) ? FaultMix.parse(text) : FaultPlan.parse(text);
     }
 
-    /** The plan for a seed: always the same for the same arguments. */
+    /** Returns the plan for a seed. Equal arguments always produce the same plan. */
     FaultPlan plan(long seed, Topology topology, Duration duration);
 }

@@ -12,6 +12,7 @@ import io.clusterjar.Network;
 import io.clusterjar.Plane;
 import io.clusterjar.RedisDeployment;
 import io.clusterjar.ServerNode;
+import io.clusterjar.time.Durations;
 import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,8 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is broken, as data: it can be written down, read again, and done to any cluster. {@code toString} gives the text
- * form, {@link FaultText#parse} reads it. The kinds of faults stand here one after the other, as a list to choose from.
+ * An immutable description of a fault, which can be injected into any deployment. {@code toString} returns the text
+ * form, and {@link FaultText#parse} parses it.
  *
  * @since 0.1.0
  */
@@ -41,48 +42,45 @@ public sealed interface FaultSpec
                 FaultSpec.DiskTrouble,
                 RequestTrouble,
                 Order {
-    /**
-     * Breaks it now; closing what is returned mends it. Nothing happens where a selector finds nobody: then what is
-     * returned is not active.
-     */
+    /** Injects the fault. Closing the result heals it. If a selector matches nothing, the result is inactive. */
     Fault inject(RedisDeployment deployment);
 
-    /** The word that its text form begins with. */
+    /** Returns the first word of the text form, such as {@code cut}. */
     default String verb() {
         String text = toString();
         return text.substring(0, text.indexOf(' '));
     }
 
-    /** The names of the clients that it names. */
+    /** Returns the names of the clients that the fault targets. */
     default List<String> clientNames() {
         return Sides.of(this).stream()
                 .flatMap(side -> side.clientNames().stream())
                 .toList();
     }
 
-    /** Why it can never do anything in such a cluster; nothing when it can. */
+    /** Returns the reason why the fault can never have an effect in the topology, or empty if it can. */
     default Optional<String> trouble(Topology topology) {
         return Sides.trouble(this, topology);
     }
 
     private static <E extends Enum<E>> Set<E> some(String name, Set<E> values) {
         if (values.isEmpty()) {
-            throw new IllegalArgumentException(name + "=[] has nothing in it");
+            throw new IllegalArgumentException(name + "=[] must not be empty");
         }
         return Collections.unmodifiableSet(EnumSet.copyOf(values));
     }
 
     /**
-     * Two sides cannot reach each other.
+     * A network partition between two sides.
      *
-     * @param a one side
-     * @param b the other; {@link Selector#rest()} for everybody else, clients included
-     * @param planes what is cut
-     * @param oneWay whether only what goes from {@code a} to {@code b} is stopped
-     * @param mode how it fails
+     * @param a the first side
+     * @param b the second side; {@link Selector#rest()} for all other nodes and clients
+     * @param planes the traffic types to cut; not empty
+     * @param oneWay true to cut only traffic from {@code a} to {@code b}
+     * @param mode the behaviour of the cut connections
      */
     record Partition(Selector a, Selector b, Set<Plane> planes, boolean oneWay, CutMode mode) implements FaultSpec {
-        /** Takes a copy of the planes. */
+        /** Validates the sides and copies the planes. */
         public Partition {
             Objects.requireNonNull(b, "b");
             Objects.requireNonNull(mode, "mode");
@@ -91,7 +89,7 @@ public sealed interface FaultSpec
             planes = some("planes", planes);
         }
 
-        /** All planes, both ways, as a black hole. */
+        /** Creates a two-way {@link CutMode#BLACKHOLE} partition on all planes. */
         public Partition(Selector a, Selector b) {
             this(a, b, EnumSet.allOf(Plane.class), false, CutMode.BLACKHOLE);
         }
@@ -124,14 +122,14 @@ public sealed interface FaultSpec
     }
 
     /**
-     * Every node sees a majority, but no two see the same: each is cut off from the ones opposite to it on a ring.
+     * A ring partition: each node is cut off from the nodes opposite it, so each reaches a different majority.
      *
-     * @param nodes who stands on the ring; of fewer than four each is next to all others, and nobody is cut off
+     * @param nodes the nodes on the ring; fewer than four have no effect
      */
     record MajoritiesRing(Selector nodes) implements FaultSpec {
         static final int LEAST_SERVERS = 4;
 
-        /** Checks that it is about nodes. */
+        /** Validates that the selector contains only nodes. */
         public MajoritiesRing {
             Objects.requireNonNull(nodes, "nodes");
             nodes = Sides.nodes("ring", nodes);
@@ -141,7 +139,7 @@ public sealed interface FaultSpec
         public Fault inject(RedisDeployment deployment) {
             List<ServerNode> ring = Sides.servers(nodes, deployment);
             int size = ring.size();
-            int reach = (size / 2 + 1) / 2; // neighbours that each sees on either side: with itself a majority
+            int reach = (size / 2 + 1) / 2; // neighbours per side; a majority including the node itself
             List<Fault> cuts = new ArrayList<>();
             for (int i = 0; i < size; i++) {
                 for (int j = i + 1; j < size; j++) {
@@ -159,7 +157,7 @@ public sealed interface FaultSpec
             int most = nodes instanceof Selector.Nodes named ? named.indices().size() : topology.servers();
             return Sides.trouble(this, topology)
                     .or(() -> most < LEAST_SERVERS
-                            ? Optional.of(this + " cuts nobody off: it takes " + LEAST_SERVERS + " on a ring")
+                            ? Optional.of(this + " has no effect: a ring needs at least " + LEAST_SERVERS + " nodes")
                             : Optional.empty());
         }
 
@@ -170,13 +168,13 @@ public sealed interface FaultSpec
     }
 
     /**
-     * Two halves that cannot reach each other, and one node that both can reach: everybody else.
+     * A partition between two groups, both of which can still reach the remaining nodes.
      *
-     * @param a one half
-     * @param b the other half
+     * @param a the first group
+     * @param b the second group
      */
     record Bridge(Selector a, Selector b) implements FaultSpec {
-        /** Checks the sides. */
+        /** Validates the sides. */
         public Bridge {
             Objects.requireNonNull(b, "b");
             a = Sides.first("bridge", a);
@@ -194,15 +192,15 @@ public sealed interface FaultSpec
     }
 
     /**
-     * The links between two sides are worse than they were.
+     * Degraded links between two sides.
      *
-     * @param a one side
-     * @param b the other; {@link Selector#rest()} for everybody else
-     * @param planes which streams
-     * @param weakness how
+     * @param a the first side
+     * @param b the second side; {@link Selector#rest()} for all other nodes and clients
+     * @param planes the traffic types to degrade; not empty
+     * @param weakness the kind of degradation
      */
     record WeakLink(Selector a, Selector b, Set<Plane> planes, Weakness weakness) implements FaultSpec {
-        /** Takes a copy of the planes. */
+        /** Validates the sides and copies the planes. */
         public WeakLink {
             Objects.requireNonNull(b, "b");
             Objects.requireNonNull(planes, "planes");
@@ -211,7 +209,7 @@ public sealed interface FaultSpec
             planes = some("planes", planes);
         }
 
-        /** All planes. */
+        /** Creates a fault that degrades all planes. */
         public WeakLink(Selector a, Selector b, Weakness weakness) {
             this(a, b, EnumSet.allOf(Plane.class), weakness);
         }
@@ -231,7 +229,7 @@ public sealed interface FaultSpec
             for (int i = 0; i < left.size(); i++) {
                 Endpoint from = left.get(i);
                 for (Endpoint to : right) {
-                    boolean done = right.contains(from) && left.subList(0, i).contains(to); // from the other end
+                    boolean done = right.contains(from) && left.subList(0, i).contains(to); // reverse pair
                     if (to != from && !done) {
                         links.add(weakness.apply(on(network.link(from, to))));
                     }
@@ -252,13 +250,13 @@ public sealed interface FaultSpec
     }
 
     /**
-     * A node dies, and is started again at the end.
+     * A node crash. The node restarts when the fault is healed.
      *
-     * @param nodes who
-     * @param mode how: {@link CrashMode#POWER_LOSS} leaves the others without an answer until then
+     * @param nodes the nodes to crash
+     * @param mode the kind of crash; after {@link CrashMode#POWER_LOSS}, peers get no response until the restart
      */
     record Crash(Selector nodes, CrashMode mode) implements FaultSpec {
-        /** Checks that it is about nodes. */
+        /** Validates that the selector contains only nodes. */
         public Crash {
             Objects.requireNonNull(mode, "mode");
             Objects.requireNonNull(nodes, "nodes");
@@ -270,7 +268,7 @@ public sealed interface FaultSpec
             return Faults.ofEach(this, nodes, deployment, Faults::isUp, node -> {
                 Fault crash = node.crash(mode);
                 return Faults.healedBy(crash.description(), () -> {
-                    if (crash.isActive()) { // or it has lived again, and another fault has ended that
+                    if (crash.isActive()) { // otherwise the node has already been restarted
                         Faults.restart(node);
                     }
                 });
@@ -284,12 +282,12 @@ public sealed interface FaultSpec
     }
 
     /**
-     * A node stands still, as behind a long garbage collection.
+     * A process pause, like a long garbage collection.
      *
-     * @param nodes who
+     * @param nodes the nodes to pause
      */
     record Pause(Selector nodes) implements FaultSpec {
-        /** Checks that it is about nodes. */
+        /** Validates that the selector contains only nodes. */
         public Pause {
             Objects.requireNonNull(nodes, "nodes");
             nodes = Sides.nodes("pause", nodes);
@@ -307,13 +305,13 @@ public sealed interface FaultSpec
     }
 
     /**
-     * A node's wall clock is wrong.
+     * An offset of a node's wall clock.
      *
-     * @param nodes whose
-     * @param difference against the others', in milliseconds; negative: it is behind
+     * @param nodes the affected nodes
+     * @param difference the offset; negative sets the clock back
      */
     record Skew(Selector nodes, Duration difference) implements FaultSpec {
-        /** Checks that it is about nodes, and the difference, which is rounded to milliseconds. */
+        /** Validates the arguments and truncates the offset to milliseconds. */
         public Skew {
             Objects.requireNonNull(difference, "difference");
             Objects.requireNonNull(nodes, "nodes");
@@ -335,18 +333,18 @@ public sealed interface FaultSpec
     }
 
     /**
-     * A node's clocks run too fast or too slow.
+     * Clock drift: a node's clocks run fast or slow.
      *
-     * @param nodes whose
-     * @param rate seconds that they count in a second
+     * @param nodes the affected nodes
+     * @param rate node seconds per second; greater than 0 and at most 100
      */
     record Drift(Selector nodes, double rate) implements FaultSpec {
-        /** Checks the rate. */
+        /** Validates the selector and the rate. */
         public Drift {
             Objects.requireNonNull(nodes, "nodes");
             nodes = Sides.nodes("drift", nodes);
             if (!(rate > 0 && rate <= 100)) {
-                throw new IllegalArgumentException("rate=" + rate + " is not more than 0 and at most 100");
+                throw new IllegalArgumentException("rate=" + rate + " must be greater than 0 and at most 100");
             }
         }
 
@@ -363,25 +361,25 @@ public sealed interface FaultSpec
     }
 
     /**
-     * Single messages of the cluster bus are held back until the end, lost, or doubled.
+     * A fault that holds, drops or duplicates cluster bus messages.
      *
-     * @param types which
-     * @param from who sends them
-     * @param to who is to get them
-     * @param action what becomes of them
+     * @param types the message types; not empty
+     * @param from the senders
+     * @param to the receivers
+     * @param action the action applied to matching messages
      */
     record Messages(Set<BusMessageType> types, Selector from, Selector to, Action action) implements FaultSpec {
-        /** What becomes of a message. */
+        /** The action applied to a matching message. */
         public enum Action {
-            /** Kept, and delivered at the end of the fault. */
+            /** Holds the message until the fault is healed. */
             HOLD,
-            /** Lost. */
+            /** Drops the message. */
             DROP,
-            /** Delivered twice. */
+            /** Delivers the message twice. */
             DUPLICATE
         }
 
-        /** Takes a copy of the types. */
+        /** Validates the selectors and copies the types. */
         public Messages {
             Objects.requireNonNull(action, "action");
             Objects.requireNonNull(from, "from");
@@ -423,25 +421,24 @@ public sealed interface FaultSpec
     }
 
     /**
-     * A disk fails. A node that cannot write its {@code nodes.conf} ends itself; it is started again when its disk
-     * works again.
+     * A disk fault. A node that cannot write {@code nodes.conf} exits, and restarts when the fault is healed.
      *
-     * @param nodes whose
-     * @param kind how
-     * @param delay how long an fsync takes; zero for other kinds
+     * @param nodes the affected nodes
+     * @param kind the kind of failure
+     * @param delay the fsync latency: 1 ms or more for {@link Kind#SLOW}, otherwise zero
      */
     record DiskTrouble(Selector nodes, Kind kind, Duration delay) implements FaultSpec {
-        /** How a disk fails. */
+        /** The kind of disk failure. */
         public enum Kind {
             /** Every fsync fails. */
             FAIL_FSYNC,
-            /** No space is left. */
+            /** The disk is full. */
             FULL,
-            /** An fsync takes long. */
+            /** Every fsync is delayed. */
             SLOW
         }
 
-        /** Checks the delay, and rounds it to milliseconds. */
+        /** Validates the arguments and truncates the delay to milliseconds. */
         public DiskTrouble {
             Objects.requireNonNull(delay, "delay");
             Objects.requireNonNull(kind, "kind");
@@ -449,7 +446,8 @@ public sealed interface FaultSpec
             nodes = Sides.nodes("disk", nodes);
             delay = Duration.ofMillis(TimeLimits.check("delay", delay).toMillis());
             if ((kind == Kind.SLOW) == delay.isZero()) {
-                throw new IllegalArgumentException("delay=" + delay + " is not 1 ms or more for a slow disk, or zero");
+                throw new IllegalArgumentException("delay=" + Durations.format(delay)
+                        + " must be 1ms or more for kind=SLOW, and zero for other kinds");
             }
         }
 

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * One fault of a plan. Text form: {@code @<at>+<lasting> <fault>}, both in milliseconds.
+ * One step of a fault plan. The text form is {@code @<at>+<lasting> <fault>}, with both times in milliseconds.
  *
- * @param at when it begins, from the beginning of the run; 0 or more
- * @param lasting for how long it is in force; 0 or more
- * @param fault what is broken
+ * @param at the start time, relative to the start of the run; zero to 50 years
+ * @param lasting how long the fault is active; zero to 50 years
+ * @param fault the fault to inject
  * @since 0.1.0
  */
 public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
-    /** Checks the times, and rounds them to milliseconds. */
+    /** Validates the times and truncates them to milliseconds. */
     public FaultStep {
         Objects.requireNonNull(at, "at");
         Objects.requireNonNull(fault, "fault");
@@ -24,21 +24,25 @@ public record FaultStep(Duration at, Duration lasting, FaultSpec fault) {
         lasting = Duration.ofMillis(lasting.toMillis());
     }
 
-    /** Reads the text form. */
+    /**
+     * Parses the text form.
+     *
+     * @throws IllegalArgumentException if the text is malformed
+     */
     public static FaultStep parse(String text) {
         Objects.requireNonNull(text, "text");
         int blank = text.indexOf(' ');
         int plus = text.indexOf('+');
         if (!text.startsWith("@") || plus < 0 || blank < plus) {
             throw new IllegalArgumentException(
-                    "step=" + text + " does not begin with @<at>+<lasting> in milliseconds and a blank");
+                    "step=" + text + " must start with @<at>+<lasting> in milliseconds, followed by a space");
         }
         try {
             Duration at = Duration.ofMillis(Long.parseLong(text.substring(1, plus)));
             Duration lasting = Duration.ofMillis(Long.parseLong(text.substring(plus + 1, blank)));
             return new FaultStep(at, lasting, FaultText.parse(text.substring(blank + 1)));
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("step=" + text + " does not begin with @<at>+<lasting>", e);
+            throw new IllegalArgumentException("step=" + text + " must start with @<at>+<lasting> in milliseconds", e);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("step=" + text + ": " + e.getMessage(), e);
         }

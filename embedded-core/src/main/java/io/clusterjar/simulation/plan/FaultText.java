@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Faults as text: a verb, selectors, then {@code name=value} pairs in any order. Numbers are milliseconds, latencies
- * microseconds. Words that are one of several may be in any case.
+ * The text form of faults: a verb, selectors, then {@code name=value} options in any order. Times are in milliseconds,
+ * except {@code latency} and {@code jitter}, which are in microseconds. Verbs and enum constants are case-insensitive.
  *
  * <pre>
  * cut node-1,node-4 rest planes=BUS,REPLICATION mode=RESET way=one
@@ -89,9 +89,9 @@ public final class FaultText {
     // ---- reading
 
     /**
-     * Reads a fault.
+     * Parses one fault, without the {@code @<at>+<lasting>} prefix of a step.
      *
-     * @throws IllegalArgumentException saying what cannot be read
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static FaultSpec parse(String text) {
         Objects.requireNonNull(text, "text");
@@ -101,7 +101,7 @@ public final class FaultText {
         return read;
     }
 
-    /** Each kind of fault, and how the words after its verb are read. */
+    /** The verbs and their parsers. */
     private enum Verb {
         CUT(words -> new FaultSpec.Partition(
                 words.selector(0),
@@ -156,7 +156,7 @@ public final class FaultText {
                 }
             }
             throw new IllegalArgumentException(
-                    "fault=" + words.text + ": no such verb; there are " + Arrays.toString(values()));
+                    "fault=" + words.text + ": unknown verb; use one of " + Arrays.toString(values()));
         }
 
         @Override
@@ -165,7 +165,7 @@ public final class FaultText {
         }
     }
 
-    /** The words of one fault. */
+    /** The tokens of one fault. */
     private static final class Words {
         private final String text;
         private final String verb;
@@ -207,7 +207,7 @@ public final class FaultText {
             try {
                 return Long.parseLong(word(name, null));
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException("fault=" + text + ": " + name + "= is no number", e);
+                throw new IllegalArgumentException("fault=" + text + ": " + name + "= must be a number", e);
             }
         }
 
@@ -219,14 +219,14 @@ public final class FaultText {
             try {
                 return Double.parseDouble(word(name, null));
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException("fault=" + text + ": " + name + "= is no number", e);
+                throw new IllegalArgumentException("fault=" + text + ": " + name + "= must be a number", e);
             }
         }
 
         boolean oneWay() {
             String way = word("way", "both");
             if (!way.equals("one") && !way.equals("both")) {
-                throw new IllegalArgumentException("fault=" + text + ": way=" + way + " is none of [one, both]");
+                throw new IllegalArgumentException("fault=" + text + ": way=" + way + " must be one of [one, both]");
             }
             return way.equals("one");
         }
@@ -257,7 +257,7 @@ public final class FaultText {
                     return constant;
                 }
             }
-            throw new IllegalArgumentException("fault=" + text + ": " + name + "=" + value + " is none of "
+            throw new IllegalArgumentException("fault=" + text + ": " + name + "=" + value + " must be one of "
                     + Arrays.toString(kind.getEnumConstants()));
         }
 
@@ -276,12 +276,12 @@ public final class FaultText {
                 return new RequestTrouble.Happening.Crash(oneOf(Moment.class, "crash", null));
             }
             throw new IllegalArgumentException(
-                    "fault=" + text + ": one of error=, delay=, drop= and crash= is missing");
+                    "fault=" + text + ": one of error=, delay=, drop= or crash= is required");
         }
 
         FaultSpec setting() {
             if (values.size() != 1) {
-                throw new IllegalArgumentException("fault=" + text + ": one name=value is wanted");
+                throw new IllegalArgumentException("fault=" + text + ": exactly one name=value is required");
             }
             String name = values.keySet().iterator().next();
             return new Order.Setting(selector(0), name, word(name, null));
@@ -291,7 +291,7 @@ public final class FaultText {
             if (selectorsTaken < selectors.size() || !values.isEmpty()) {
                 List<String> left = new ArrayList<>(selectors.subList(selectorsTaken, selectors.size()));
                 left.addAll(values.keySet());
-                throw new IllegalArgumentException("fault=" + text + ": " + left + " say nothing");
+                throw new IllegalArgumentException("fault=" + text + ": unexpected arguments " + left);
             }
         }
     }

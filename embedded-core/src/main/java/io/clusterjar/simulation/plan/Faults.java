@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Faults put together from others. */
+/** Helpers for composing faults. */
 final class Faults {
     private Faults() {}
 
@@ -20,12 +20,12 @@ final class Faults {
         return node.state() != NodeState.DOWN;
     }
 
-    /** Starts a node again, if its disk lets it. */
+    /** Restarts a node, unless a disk fault prevents it. */
     static void restart(ServerNode node) {
         var unused = starts(node, node::restart);
     }
 
-    /** Starts a node on an empty disk, if the disk lets it; whether it did. */
+    /** Restarts a node with an empty disk. Returns false if a disk fault prevents it. */
     static boolean restartWithoutData(ClusterNode node) {
         return starts(node, node::restartWithoutData);
     }
@@ -43,7 +43,7 @@ final class Faults {
         }
     }
 
-    /** A fault that found nobody to concern. */
+    /** Returns an inactive fault, for a selector that matched nothing. */
     static Fault nothing(FaultSpec spec) {
         return new Compound(spec.toString(), List.of());
     }
@@ -52,7 +52,7 @@ final class Faults {
         return new Compound(spec.toString(), parts);
     }
 
-    /** Breaks something of each server that a selector means now and {@code concerned} lets pass, one after the other. */
+    /** Injects a fault into each selected server that passes the filter. */
     static Fault ofEach(
             FaultSpec spec,
             Selector servers,
@@ -62,7 +62,7 @@ final class Faults {
         return ofEach(spec, Sides.servers(servers, deployment), concerned, act);
     }
 
-    /** As {@link #ofEach(FaultSpec, Selector, RedisDeployment, Predicate, Function)}, of Redis nodes only. */
+    /** Like {@code ofEach}, but skips sentinels. */
     static Fault ofEachNode(
             FaultSpec spec,
             Selector nodes,

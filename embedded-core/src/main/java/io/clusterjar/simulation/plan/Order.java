@@ -13,33 +13,29 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Faults that come of an operator's hand, or need one to be mended.
+ * A fault that is an operator action, or that needs one to be repaired.
  *
  * @since 0.1.0
  */
 public sealed interface Order extends FaultSpec {
     /**
-     * A replica is to take its master's place: {@code CLUSTER FAILOVER}. Done with once it is ordered, and nothing
-     * mends it; Redis may refuse it, or give it up.
+     * A manual failover with {@code CLUSTER FAILOVER}. Healing does not undo it. Redis may reject or abort it.
      *
-     * @param nodes who; of those only replicas
-     * @param mode how
+     * @param nodes the replicas to promote; masters are skipped
+     * @param mode the failover option
      */
     record Failover(Selector nodes, Mode mode) implements Order {
-        /** How it is ordered. */
+        /** The option of {@code CLUSTER FAILOVER}. */
         public enum Mode {
-            /** The master stops to take writes first, so that none is lost. */
+            /** No option. The master pauses writes first, so none are lost. */
             AGREED,
-            /** The master is not asked, the other masters vote. */
+            /** Skips coordination with the master. The other masters still vote. */
             FORCE,
-            /**
-             * Nobody is asked. Redis promises nothing about it: two nodes may own the same slots with the same epoch
-             * for a while, and writes of either may be lost.
-             */
+            /** Skips the election. Two nodes may briefly own the same slots in the same epoch, and lose writes. */
             TAKEOVER
         }
 
-        /** Checks that it can be about replicas. */
+        /** Validates that the selector can match replicas. */
         public Failover {
             Objects.requireNonNull(mode, "mode");
             Objects.requireNonNull(nodes, "nodes");
@@ -53,7 +49,7 @@ public sealed interface Order extends FaultSpec {
                     nodes,
                     deployment,
                     node -> node.isRunning() && !node.isMaster() && isOrdered(node),
-                    node -> Faults.healedBy("fail-over to " + node.name(), () -> {}));
+                    node -> Faults.healedBy("failover to " + node.name(), () -> {}));
         }
 
         private boolean isOrdered(ClusterNode replica) {
@@ -74,18 +70,16 @@ public sealed interface Order extends FaultSpec {
     }
 
     /**
-     * A parameter has another value: {@code CONFIG SET}. At the end it has the one again that the node was started
-     * with, as after a restart.
+     * A temporary {@code CONFIG SET}. Healing restores the value that the node started with.
      *
-     * @param nodes whose
-     * @param name as {@code CONFIG GET} knows it; not {@code port}, {@code tls-port} and {@code bind}: nodes stay where
-     *     they are
-     * @param value without blanks, {@code ;} and {@code (}
+     * @param nodes the affected nodes
+     * @param name the parameter; not {@code port}, {@code tls-port} or {@code bind}
+     * @param value the value, without whitespace, {@code ;} or {@code (}
      */
     record Setting(Selector nodes, String name, String value) implements Order {
         private static final Set<String> ADDRESS = Set.of("port", "tls-port", "bind");
 
-        /** Checks that {@code CONFIG SET} takes it. */
+        /** Validates that {@code CONFIG SET} accepts the parameter and value. */
         public Setting {
             Objects.requireNonNull(name, "name");
             Objects.requireNonNull(nodes, "nodes");
@@ -93,10 +87,11 @@ public sealed interface Order extends FaultSpec {
             nodes = Sides.nodes("config", nodes);
             name = name.toLowerCase(Locale.ROOT);
             if (ADDRESS.contains(name)) {
-                throw new IllegalArgumentException(name + "=" + value + ": nodes stay at their addresses");
+                throw new IllegalArgumentException(
+                        name + "=" + value + ": a fault plan cannot change a node's address");
             }
             if (value.matches(".*[\\s;(].*")) {
-                throw new IllegalArgumentException("value=" + value + " has blanks, ; or (");
+                throw new IllegalArgumentException("value=" + value + " must not contain whitespace, ; or (");
             }
             String refusal = new ServerConfig().setAll(List.of(name, value), false);
             if (refusal != null) {
@@ -127,19 +122,18 @@ public sealed interface Order extends FaultSpec {
     }
 
     /**
-     * A slot moves from its master to another: half of its keys at once, the others at the end, as in a resharding that
-     * takes its time. Which one: the first from {@code from} on that holds a key and does not move yet.
+     * A slow slot migration. Half of the keys move while the fault is active, and the rest when it is healed.
      *
-     * @param to who gets it: the first of these that is a master then
-     * @param from a slot, 0 to 16383; after the last comes the first
+     * @param to the target: the first selected node that is a running master
+     * @param from 0 to 16383; the fault moves the first non-empty, stable slot from here on, wrapping around
      */
     record Move(Selector to, int from) implements Order {
-        /** Checks the slot. */
+        /** Validates the selector and the slot. */
         public Move {
             Objects.requireNonNull(to, "to");
             to = Sides.nodes("move", to);
             if (from < 0 || from >= Slots.COUNT) {
-                throw new IllegalArgumentException("from=" + from + " is not within 0 to " + (Slots.COUNT - 1));
+                throw new IllegalArgumentException("from=" + from + " must be between 0 and " + (Slots.COUNT - 1));
             }
         }
 
@@ -164,7 +158,7 @@ public sealed interface Order extends FaultSpec {
             return Sides.troubleWithoutCluster(this, topology)
                     .or(() -> topology.masters() > 1
                             ? Sides.trouble(this, topology)
-                            : Optional.of(this + " has nowhere to go: there is one master"));
+                            : Optional.of(this + " needs at least two masters"));
         }
 
         @Override
@@ -174,14 +168,13 @@ public sealed interface Order extends FaultSpec {
     }
 
     /**
-     * A replica's machine is lost with its disk. At the end another one stands in its place, which knows nobody: an
-     * operator joins it to the cluster as a replica, and lets the others forget the lost one.
+     * The loss of a replica and its disk. Healing starts an empty node, joins it as a replica, and makes the other
+     * nodes forget the old one.
      *
-     * @param nodes who; of those only replicas: with a master that no replica can follow its slots would be lost, and
-     *     no cluster gets over that
+     * @param nodes the replicas to replace; masters are skipped, because their slots could be lost permanently
      */
     record Wipe(Selector nodes) implements Order {
-        /** Checks that it can be about replicas. */
+        /** Validates that the selector can match replicas. */
         public Wipe {
             Objects.requireNonNull(nodes, "nodes");
             nodes = Sides.replicas("wipe", nodes);

@@ -16,11 +16,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
-/** The drawing of one plan from a {@link FaultMix}. */
+/** Generates one plan from a {@link FaultMix}. */
 final class PlanDraw {
     private static final int MAX_STEPS = 100_000;
 
-    /** What may be set while a cluster runs without breaking a promise of Redis that is checked. */
+    /** Runtime settings that do not invalidate any checked guarantee. */
     private static final String[] SETTINGS = {
         "repl-backlog-size=16384",
         "repl-timeout=15",
@@ -32,7 +32,7 @@ final class PlanDraw {
         "hz=100",
     };
 
-    /** What a node may say of any request without telling a lie about the cluster. */
+    /** Errors that are plausible for any request and imply nothing about the topology. */
     private static final RedisError[] REFUSALS = {RedisError.LOADING, RedisError.OOM, RedisError.BUSY};
 
     private final FaultMix mix;
@@ -42,7 +42,7 @@ final class PlanDraw {
     private final Map<FaultMix.Kind, Integer> weights = new EnumMap<>(FaultMix.Kind.class);
     private final int totalWeight;
     private final List<FaultStep> steps = new ArrayList<>();
-    /** Until when each node is stopped. */
+    /** The time until which each node is stopped. */
     private final long[] stoppedUntilMs;
 
     PlanDraw(FaultMix mix, long seed, Topology topology, long durationMs) {
@@ -87,7 +87,7 @@ final class PlanDraw {
         throw new AssertionError("weights=" + weights);
     }
 
-    /** Whether there can be such a fault among these nodes. */
+    /** Returns true if this kind applies to the topology. */
     private boolean canCome(FaultMix.Kind kind) {
         return switch (kind) {
             case HALVES, PAIR -> topology.servers() > 1;
@@ -140,14 +140,14 @@ final class PlanDraw {
         }
     }
 
-    /** A step that would begin after the end is none. */
+    /** Adds a step unless it would start after the end of the run. */
     private void add(long atMs, long lastingMs, FaultSpec fault) {
         if (atMs < durationMs) {
             steps.add(new FaultStep(Duration.ofMillis(atMs), Duration.ofMillis(lastingMs), fault));
         }
     }
 
-    /** Around the node timeout, where things happen: from a tenth to four times of it. */
+    /** Returns a duration between 0.1 and 4 node timeouts. */
     private long lastingMs() {
         double times = 0.1 * StrictMath.pow(40, random.nextDouble());
         return Math.max(1, (long) (topology.nodeTimeoutMs() * times));
@@ -165,7 +165,7 @@ final class PlanDraw {
         return "k" + random.nextInt(1000);
     }
 
-    /** Servers by their places: the Redis nodes first, then the sentinels. */
+    /** Selects servers by index: Redis nodes first, then sentinels. */
     private Selector who(int... places) {
         List<Selector> all = new ArrayList<>();
         for (int place : places) {
@@ -191,7 +191,7 @@ final class PlanDraw {
 
     // ---- partitions and links
 
-    /** From one node to nearly half. */
+    /** Selects at least one server, and fewer than half where possible. */
     private Selector some() {
         int most = Math.max(1, (topology.servers() - 1) / 2);
         return who(Arrays.copyOf(shuffled(), 1 + random.nextInt(most)));
@@ -219,7 +219,7 @@ final class PlanDraw {
         return new FaultSpec.Partition(a, b, planes, oneWay, any(CutMode.values()));
     }
 
-    /** Nodes are cut off one after the other, and come back in another order. */
+    /** Isolates nodes one by one, and reconnects them in a different order. */
     private void swizzle(long atMs, long lastingMs) {
         int[] all = shuffled();
         int count = 1 + random.nextInt(Math.max(1, all.length - 1));
@@ -243,7 +243,7 @@ final class PlanDraw {
         return new FaultSpec.WeakLink(who, Selector.rest(), weakness);
     }
 
-    /** From two thousand to two hundred thousand: a ping of the cluster bus has two thousand and more. */
+    /** Returns 2,000 to 200,000. A cluster bus ping is at least 2,000 bytes. */
     private long bytesPerSecond() {
         return (long) (2_000 * StrictMath.pow(100, random.nextDouble()));
     }
@@ -254,7 +254,7 @@ final class PlanDraw {
         FaultSpec of(int node);
     }
 
-    /** Stops a node, if so many may be stopped; it runs again at the end of the fault. */
+    /** Stops a node for the length of the fault, if enough other nodes keep running. */
     private void stop(long atMs, long lastingMs, Stop fault) {
         int node = node();
         if (mayStop(node, atMs)) {
@@ -274,7 +274,7 @@ final class PlanDraw {
         }
         boolean mayBeStopped = topology.cluster()
                 ? nodes * 2 < topology.nodes() && masters * 2 < topology.masters()
-                : nodes == 1 // nobody stands in for the master anyway
+                : nodes == 1 // a single node has no failover to protect
                         || topology.sentinels() > 0 && leavesMostSentinels(node, atMs);
         return stoppedUntilMs[node] <= atMs && mayBeStopped;
     }
@@ -291,7 +291,7 @@ final class PlanDraw {
         return sentinels * 2 < topology.sentinels() && nodes < topology.nodes();
     }
 
-    /** A node that cannot write stops itself. */
+    /** Adds a disk fault. A failing disk counts as stopping the node, which exits if it cannot write. */
     private void disk(long atMs, long lastingMs) {
         FaultSpec.DiskTrouble.Kind kind = any(FaultSpec.DiskTrouble.Kind.values());
         if (kind == FaultSpec.DiskTrouble.Kind.SLOW) {
@@ -306,7 +306,7 @@ final class PlanDraw {
         add(atMs, 0, new Order.Failover(Selector.replicaOf(anyKey()), mode));
     }
 
-    /** What happens to requests: mostly to one of the first that come. */
+    /** Adds a request fault, usually for one of the first matching requests. */
     private void requests(long atMs, long lastingMs) {
         Moment moment = any(Moment.values());
         int kind = random.nextInt(4);
@@ -328,15 +328,15 @@ final class PlanDraw {
         return new RequestTrouble(who(node), "", "", nth, what);
     }
 
-    /** A node that is no replica then is passed over. */
+    /** Adds a wipe, which has no effect if the node is not a replica at that time. */
     private void wipe(long atMs, long lastingMs) {
         stop(atMs, lastingMs, node -> new Order.Wipe(who(node)));
     }
 
     /**
-     * TCP neither loses nor doubles anything, and Redis counts on it in two places: it counts votes, not voters; and a
-     * ping that is lost alone is waited for as long as its link lives, while the other side's own pings say that all is
-     * well.
+     * Adds a bus message fault. Redis relies on TCP in two places, so those messages are only held. It counts votes,
+     * not voters, so votes are never duplicated. It waits for a lost ping as long as the link stays up, so PING, PONG
+     * and MEET are never dropped.
      */
     private void messages(long atMs, long lastingMs) {
         BusMessageType type = any(BusMessageType.values());

@@ -7,7 +7,7 @@ import io.clusterjar.RedisDeployment;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** A new machine in the place of a lost one, and how an operator joins it to the cluster, step by step. */
+/** The operator steps that replace a lost replica with an empty node. */
 final class Replacement {
     private final RedisDeployment deployment;
     private final ClusterNode node;
@@ -15,25 +15,25 @@ final class Replacement {
     private boolean stands;
     private boolean joined;
 
-    /** The node that is about to be lost. */
+    /** Must be called before the node is lost, to capture its ID. */
     Replacement(RedisDeployment deployment, ClusterNode node) {
         this.deployment = deployment;
         this.node = node;
         this.lostId = node.id();
     }
 
-    /** Does what can be done now; whether that was all. */
+    /** Takes the next step, and returns true when the replacement is complete. */
     boolean isDone() {
         if (!stands) {
             stands = Faults.restartWithoutData(node);
             return false;
         }
         boolean forgotten = isForgotten();
-        joined = joined || isReplica(); // it may be made a master before all others have forgotten the lost one
+        joined = joined || isReplica(); // it may be promoted before all nodes have forgotten the old ID
         return joined && forgotten;
     }
 
-    /** Everybody else has to forget the lost node, or would wait for it for ever. */
+    /** Makes all nodes forget the lost node, which they would otherwise keep indefinitely. */
     private boolean isForgotten() {
         boolean forgotten = true;
         for (ClusterNode other : deployment.nodes()) {
@@ -51,7 +51,7 @@ final class Replacement {
             return false;
         }
         if (!(deployment instanceof EmbeddedCluster)) {
-            return true; // it was started as a replica; sentinels may have made a master of it since
+            return true; // it started as a replica, although sentinels may have promoted it
         }
         if (node.isMaster()) {
             neediest().ifPresent(master -> {
@@ -65,7 +65,7 @@ final class Replacement {
         return !node.isMaster();
     }
 
-    /** The master with the fewest replicas. */
+    /** Returns the master with the fewest replicas. */
     private Optional<ClusterNode> neediest() {
         return deployment.masters().stream()
                 .filter(master -> !master.slots().isEmpty())

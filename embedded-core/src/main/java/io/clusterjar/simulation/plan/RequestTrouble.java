@@ -9,27 +9,26 @@ import io.clusterjar.RedisError;
 import io.clusterjar.RequestFault;
 import io.clusterjar.RequestPattern;
 import io.clusterjar.When;
+import io.clusterjar.time.Durations;
 import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * Something happens when certain requests of clients come, as by {@link RedisDeployment#when}. Text form:
- * {@code requests master(cart:42) command=SET key=cart:* nth=3 crash=BEFORE_REPLICATION}. Nodes that it has killed are
- * started again at the end.
+ * A fault triggered by matching client requests, like {@link RedisDeployment#when}. Nodes that it crashes restart when
+ * it is healed. Text form: {@code requests node-1 command=SET key=cart:* nth=3 crash=BEFORE_REPLY}.
  *
- * @param nodes to whom they come
- * @param command their command; empty for any
- * @param key a pattern of one of their keys, without blanks, {@code ;}, parentheses and a comma at its end; empty for
- *     any, or none
- * @param nth only that one of those that match, from 1; 0 for all
- * @param what happens
+ * @param nodes the nodes that receive the requests
+ * @param command the command, such as {@code SET} or {@code CONFIG|GET}; empty matches any
+ * @param key a key pattern without whitespace, {@code ;}, parentheses or a trailing comma; empty matches any request
+ * @param nth the one matching request to affect, counted from 1; 0 affects all
+ * @param what the action
  * @since 0.1.0
  */
 public record RequestTrouble(Selector nodes, String command, String key, long nth, Happening what)
         implements FaultSpec {
-    /** Checks that it is about nodes, and the texts. */
+    /** Validates the arguments. */
     public RequestTrouble {
         Objects.requireNonNull(command, "command");
         Objects.requireNonNull(key, "key");
@@ -37,27 +36,28 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
         Objects.requireNonNull(what, "what");
         nodes = Sides.nodes("requests", nodes);
         if (!command.matches("[A-Za-z0-9_.|-]*")) {
-            throw new IllegalArgumentException("command=" + command + " is none; a subcommand is said as CONFIG|GET");
+            throw new IllegalArgumentException(
+                    "command=" + command + " is not a command name; write a subcommand as CONFIG|GET");
         }
         if (!key.isEmpty()) {
             SelectorText.checkKey(key);
         }
         if (key.endsWith(",")) {
-            throw new IllegalArgumentException("key=" + key + " ends with a comma, which takes in the next word");
+            throw new IllegalArgumentException("key=" + key + " must not end with a comma");
         }
         if (nth < 0) {
-            throw new IllegalArgumentException("nth=" + nth + " is less than 0");
+            throw new IllegalArgumentException("nth=" + nth + " must be 0 or more");
         }
     }
 
-    /** What happens when a request comes. */
+    /** The action applied to a matching request. */
     public sealed interface Happening {
-        /** Plans it. */
+        /** Registers the action for the requests that {@code when} matches. */
         RequestFault plan(When when);
 
-        /** The node answers with an error, and does nothing. */
+        /** An error reply, sent instead of executing the command. */
         record Refusal(RedisError error) implements Happening {
-            /** Checks that there is one. */
+            /** Rejects null. */
             public Refusal {
                 Objects.requireNonNull(error, "error");
             }
@@ -73,13 +73,14 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
             }
         }
 
-        /** The request lies with the node for a while, which is counted in milliseconds. */
+        /** A delay before the command executes, of 1 ms or more. */
         record Delay(Duration duration) implements Happening {
-            /** Checks the time, and rounds it to milliseconds. */
+            /** Validates the delay and truncates it to milliseconds. */
             public Delay {
                 Objects.requireNonNull(duration, "duration");
                 if (TimeLimits.check("duration", duration).toMillis() < 1) {
-                    throw new IllegalArgumentException("duration=" + duration + " is not 1 ms or more");
+                    throw new IllegalArgumentException(
+                            "duration=" + Durations.format(duration) + " must be 1ms or more");
                 }
                 duration = Duration.ofMillis(duration.toMillis());
             }
@@ -95,9 +96,9 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
             }
         }
 
-        /** The client's connection ends. */
+        /** A dropped client connection. */
         record Drop(Moment moment) implements Happening {
-            /** Checks that there is one. */
+            /** Rejects null. */
             public Drop {
                 Objects.requireNonNull(moment, "moment");
             }
@@ -113,9 +114,9 @@ public record RequestTrouble(Selector nodes, String command, String key, long nt
             }
         }
 
-        /** The node's process is killed. */
+        /** A crash of the node's process. */
         record Crash(Moment moment) implements Happening {
-            /** Checks that there is one. */
+            /** Rejects null. */
             public Crash {
                 Objects.requireNonNull(moment, "moment");
             }

@@ -15,55 +15,56 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which nodes and clients a fault is about; some are found only when the fault begins. {@code toString} gives the text
- * form, {@link #parse} reads it: {@code node-1}, {@code client(inside)}, {@code master(key)}, {@code replica(key)},
- * {@code minority}, {@code masters}, {@code replicas}, {@code sentinel-1}, {@code sentinels}, {@code all}, and several of
- * them with commas between; {@code rest} alone.
+ * The nodes and clients that a fault targets. Roles are resolved when the fault starts.
+ *
+ * <p>The text forms are {@code node-1}, {@code client(name)}, {@code master(key)}, {@code replica(key)},
+ * {@code minority}, {@code masters}, {@code replicas}, {@code sentinel-1}, {@code sentinels}, {@code all} and
+ * {@code rest}. All except {@code rest} can be combined with commas.
  *
  * @since 0.1.0
  */
 public sealed interface Selector {
-    /** Those that are meant, as things stand now; empty when there is none such. */
+    /** Returns the endpoints that currently match, which may be none. */
     List<Endpoint> bind(RedisDeployment deployment);
 
-    /** Why it can never find anybody in such a cluster; nothing when it can. */
+    /** Returns the reason why this selector can never match in the topology, or empty if it can. */
     Optional<String> trouble(Topology topology);
 
-    /** What is left of it in such a cluster; nothing when it can never find anybody there. */
+    /** Returns the part of this selector that can match in the topology, if any. */
     default Optional<Selector> within(Topology topology) {
         return trouble(topology).isPresent() ? Optional.empty() : Optional.of(this);
     }
 
-    /** The names of the clients that it names. */
+    /** Returns the names of the selected clients. */
     default List<String> clientNames() {
         return List.of();
     }
 
-    /** These nodes, counted from 0: {@code nodes(0)} is {@code node-1}. */
+    /** Selects nodes by zero-based index: {@code nodes(0)} is {@code node-1}. */
     static Selector nodes(int... indices) {
         Objects.requireNonNull(indices, "indices");
         return new Nodes(Arrays.stream(indices).sorted().boxed().toList());
     }
 
-    /** These nodes, by their names: {@code node-1} and so on. */
+    /** Selects nodes by name, such as {@code node-1}. */
     static Selector nodes(String... names) {
         Objects.requireNonNull(names, "names");
         return new Nodes(Arrays.stream(names).map(SelectorText::indexOf).toList());
     }
 
-    /** These sentinels, counted from 0: {@code sentinels(0)} is {@code sentinel-1}. */
+    /** Selects sentinels by zero-based index: {@code sentinels(0)} is {@code sentinel-1}. */
     static Selector sentinels(int... indices) {
         Objects.requireNonNull(indices, "indices");
         return new Sentinels(Arrays.stream(indices).sorted().boxed().toList());
     }
 
-    /** The client of that name: {@code run.client(name)}, or one that stands at {@code cluster.clientView(name)}. */
+    /** Selects {@code run.client(name)}, or any client that connects through {@code cluster.clientView(name)}. */
     static Selector client(String name) {
         Objects.requireNonNull(name, "name");
         return new Client(name);
     }
 
-    /** These clients. */
+    /** Selects several clients by name. */
     static Selector clients(String first, String... others) {
         Objects.requireNonNull(first, "first");
         Objects.requireNonNull(others, "others");
@@ -74,57 +75,57 @@ public sealed interface Selector {
         return all;
     }
 
-    /** The master of a key when the fault begins. */
+    /** Selects the master of a key. */
     static Selector masterOf(String key) {
         Objects.requireNonNull(key, "key");
         return new MasterOf(key);
     }
 
-    /** The first replica of a key's master when the fault begins. */
+    /** Selects the first running replica of a key's master. */
     static Selector replicaOf(String key) {
         Objects.requireNonNull(key, "key");
         return new ReplicaOf(key);
     }
 
-    /** As many masters as can be without being a majority, the first ones of those that run, without their replicas. */
+    /** Selects the largest minority of the running masters, in node order and without their replicas. */
     static Selector minority() {
         return Group.MINORITY;
     }
 
-    /** All that run and are masters. */
+    /** Selects all running masters. */
     static Selector masters() {
         return Group.MASTERS;
     }
 
-    /** All that run and are replicas. */
+    /** Selects all running replicas. */
     static Selector replicas() {
         return Group.REPLICAS;
     }
 
-    /** All sentinels. */
+    /** Selects all sentinels. */
     static Selector sentinels() {
         return Group.SENTINELS;
     }
 
-    /** All nodes, sentinels included. */
+    /** Selects all nodes and sentinels. */
     static Selector all() {
         return Group.ALL;
     }
 
-    /** All but those on the other side, clients included; only as a second side. */
+    /** Selects everything outside the first side, including clients. Valid only as the second side. */
     static Selector rest() {
         return Group.REST;
     }
 
-    /** These and those. */
+    /** Returns the union of this selector and another. */
     default Selector and(Selector others) {
         return Several.of(List.of(this, others));
     }
 
     /**
-     * Reads the text form.
+     * Parses the text form.
      *
-     * @throws IllegalArgumentException saying what cannot be read
+     * @throws IllegalArgumentException if the text is malformed
      */
     static Selector parse(String text) {
         Objects.requireNonNull(text, "text");
@@ -132,17 +133,17 @@ public sealed interface Selector {
     }
 
     /**
-     * Nodes by their places.
+     * Nodes selected by index.
      *
-     * @param indices from 0
+     * @param indices zero-based; not empty
      */
     record Nodes(List<Integer> indices) implements Selector {
-        /** Takes a copy. */
+        /** Validates and copies the indices. */
         public Nodes {
             Objects.requireNonNull(indices, "indices");
             indices = List.copyOf(new LinkedHashSet<>(indices));
             if (indices.isEmpty() || indices.stream().anyMatch(index -> index < 0)) {
-                throw new IllegalArgumentException("indices=" + indices + " is empty or holds less than 0");
+                throw new IllegalArgumentException("indices=" + indices + " must be non-empty and 0 or more");
             }
         }
 
@@ -160,11 +161,10 @@ public sealed interface Selector {
             return indices.stream()
                     .filter(index -> index >= topology.nodes())
                     .findFirst()
-                    .map(index -> SelectorText.nameOf(index) + " is none of the cluster's nodes, of which there "
+                    .map(index -> SelectorText.nameOf(index) + " does not exist; the deployment has "
                             + (topology.nodes() == 1
-                                    ? "is one, node-1"
-                                    : "are " + topology.nodes() + ", node-1 to "
-                                            + SelectorText.nameOf(topology.nodes() - 1)));
+                                    ? "only node-1"
+                                    : "node-1 to " + SelectorText.nameOf(topology.nodes() - 1)));
         }
 
         @Override
@@ -181,17 +181,17 @@ public sealed interface Selector {
     }
 
     /**
-     * Sentinels by their places.
+     * Sentinels selected by index.
      *
-     * @param indices from 0
+     * @param indices zero-based; not empty
      */
     record Sentinels(List<Integer> indices) implements Selector {
-        /** Takes a copy. */
+        /** Validates and copies the indices. */
         public Sentinels {
             Objects.requireNonNull(indices, "indices");
             indices = List.copyOf(new LinkedHashSet<>(indices));
             if (indices.isEmpty() || indices.stream().anyMatch(index -> index < 0)) {
-                throw new IllegalArgumentException("indices=" + indices + " is empty or holds less than 0");
+                throw new IllegalArgumentException("indices=" + indices + " must be non-empty and 0 or more");
             }
         }
 
@@ -213,7 +213,7 @@ public sealed interface Selector {
             return indices.stream()
                     .filter(index -> index >= topology.sentinels())
                     .findFirst()
-                    .map(index -> SelectorText.sentinelOf(index) + " is none of the sentinels, of which there are "
+                    .map(index -> SelectorText.sentinelOf(index) + " does not exist; the number of sentinels is "
                             + topology.sentinels());
         }
 
@@ -232,16 +232,16 @@ public sealed interface Selector {
     }
 
     /**
-     * A client.
+     * A client selected by name.
      *
      * @param name letters, digits, {@code -} and {@code _}
      */
     record Client(String name) implements Selector {
-        /** Checks the name. */
+        /** Validates the name. */
         public Client {
             Objects.requireNonNull(name, "name");
             if (!name.matches("[A-Za-z0-9_-]+")) {
-                throw new IllegalArgumentException("client=" + name + " is not made of letters, digits, - and _");
+                throw new IllegalArgumentException("client=" + name + " must consist of letters, digits, - and _");
             }
         }
 
@@ -269,10 +269,10 @@ public sealed interface Selector {
     /**
      * The master of a key.
      *
-     * @param key without blanks, {@code ;} and parentheses
+     * @param key must not contain whitespace, {@code ;} or parentheses
      */
     record MasterOf(String key) implements Selector {
-        /** Checks the key. */
+        /** Validates the key. */
         public MasterOf {
             Objects.requireNonNull(key, "key");
             SelectorText.checkKey(key);
@@ -297,10 +297,10 @@ public sealed interface Selector {
     /**
      * The first running replica of a key's master.
      *
-     * @param key without blanks, {@code ;} and parentheses
+     * @param key must not contain whitespace, {@code ;} or parentheses
      */
     record ReplicaOf(String key) implements Selector {
-        /** Checks the key. */
+        /** Validates the key. */
         public ReplicaOf {
             Objects.requireNonNull(key, "key");
             SelectorText.checkKey(key);
@@ -327,24 +327,23 @@ public sealed interface Selector {
     }
 
     /**
-     * Nodes and clients together.
+     * A union of selectors.
      *
-     * @param parts two or more, none of them {@link Selector#rest}
+     * @param parts two or more, excluding {@link Selector#rest}
      */
     record Several(List<Selector> parts) implements Selector {
-        /** Checks them, and brings them into the order in which they are written. */
+        /** Validates the parts and sorts them into their canonical order. */
         public Several {
             Objects.requireNonNull(parts, "parts");
             List<Selector> ordered = SelectorText.inOrder(parts);
             if (ordered.size() < 2 || ordered.contains(Group.REST)) {
-                throw new IllegalArgumentException(
-                        "parts=" + parts
-                                + " are not two or more kinds, or hold rest, which stands alone; several nodes are one selector");
+                throw new IllegalArgumentException("parts=" + parts
+                        + " must be two or more selectors other than rest; all named nodes count as one");
             }
             parts = ordered;
         }
 
-        /** One selector of all these. */
+        /** Returns the union of the parts. */
         static Selector of(List<Selector> parts) {
             List<Selector> all = SelectorText.inOrder(parts);
             return all.size() == 1 ? all.get(0) : new Several(all);
@@ -383,9 +382,9 @@ public sealed interface Selector {
         }
     }
 
-    /** Groups that are found when the fault begins. */
+    /** Groups that are resolved when the fault starts. */
     enum Group implements Selector {
-        /** As many masters as can be without being a majority. */
+        /** The largest minority of the running masters. */
         MINORITY,
         /** Running masters. */
         MASTERS,
@@ -395,7 +394,7 @@ public sealed interface Selector {
         SENTINELS,
         /** Every node, sentinels included. */
         ALL,
-        /** Everybody else. */
+        /** Everything outside the first side, including clients. */
         REST;
 
         private static final int LEAST_MASTERS_WITH_A_MINORITY = 3;
@@ -417,22 +416,21 @@ public sealed interface Selector {
                                     deployment.nodes().size(),
                                     deployment.servers().size()));
                 case ALL -> List.copyOf(deployment.servers());
-                case REST -> throw new IllegalStateException("rest: only as a second side");
+                case REST -> throw new IllegalStateException("rest is valid only as the second side");
             };
         }
 
         @Override
         public Optional<String> trouble(Topology topology) {
             if (this == REPLICAS && topology.replicasPerMaster() == 0) {
-                return Optional.of(this + " finds nobody: the cluster is started without replicas");
+                return Optional.of(this + " matches nothing: the deployment has no replicas");
             }
             if (this == SENTINELS && topology.sentinels() == 0) {
-                return Optional.of(this + " finds nobody: there are none");
+                return Optional.of(this + " matches nothing: the deployment has no sentinels");
             }
             if (this == MINORITY && topology.masters() < LEAST_MASTERS_WITH_A_MINORITY) {
-                return Optional.of(this + " finds nobody: of " + topology.masters()
-                        + (topology.masters() == 1 ? " master" : " masters") + " none is a minority; it takes "
-                        + LEAST_MASTERS_WITH_A_MINORITY);
+                return Optional.of(this + " matches nothing: it needs at least " + LEAST_MASTERS_WITH_A_MINORITY
+                        + " masters, but the deployment has " + topology.masters());
             }
             return Optional.empty();
         }

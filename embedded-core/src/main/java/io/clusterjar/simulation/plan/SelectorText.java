@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Selectors as text. */
+/** Parses and formats selectors. */
 final class SelectorText {
     private static final Pattern NODE = Pattern.compile("node-([1-9]\\d{0,5})");
     private static final Pattern SENTINEL = Pattern.compile("sentinel-([1-9]\\d{0,5})");
@@ -26,14 +26,15 @@ final class SelectorText {
     static int indexOf(String name) {
         Matcher matcher = NODE.matcher(name);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("node=" + name + " is no node's name, as node-1 is");
+            throw new IllegalArgumentException("node=" + name + " must be a node name such as node-1");
         }
         return Integer.parseInt(matcher.group(1)) - 1;
     }
 
     static void checkKey(String key) {
         if (!key.matches("[^\\s;()]+")) {
-            throw new IllegalArgumentException("key=" + key + " is empty or has blanks, ; or parentheses");
+            throw new IllegalArgumentException(
+                    "key=" + key + " must not be empty or contain whitespace, ; or parentheses");
         }
     }
 
@@ -45,7 +46,7 @@ final class SelectorText {
         return Selector.Several.of(parts);
     }
 
-    /** The parts of a selector as they are written: nodes and sentinels by their names first, then the others. */
+    /** Sorts parts into canonical order: named nodes, named sentinels, then the others. */
     static List<Selector> inOrder(List<Selector> parts) {
         List<Integer> nodes = new ArrayList<>();
         List<Integer> sentinels = new ArrayList<>();
@@ -71,7 +72,7 @@ final class SelectorText {
         return List.copyOf(all);
     }
 
-    /** At the commas that do not stand in parentheses. */
+    /** Splits at commas outside parentheses. */
     private static List<String> split(String text) {
         List<String> parts = new ArrayList<>();
         int from = 0;
@@ -103,7 +104,7 @@ final class SelectorText {
             return Selector.sentinels(Integer.parseInt(sentinel.group(1)) - 1);
         }
         if (NUMBER.matcher(part).matches()) {
-            throw new IllegalArgumentException("selector=" + text + ": nodes go by their names, which count from 1;"
+            throw new IllegalArgumentException("selector=" + text + ": select nodes by name, starting at node-1;"
                     + " the node at index " + part + " is " + nameOf(Integer.parseInt(part)));
         }
         int open = part.indexOf('(');
@@ -120,8 +121,7 @@ final class SelectorText {
                     break;
             }
         }
-        throw new IllegalArgumentException(
-                "selector=" + text + " is none that is known: node-1, client(name), master(key),"
-                        + " replica(key), minority, masters, replicas, sentinel-1, sentinels, all, rest");
+        throw new IllegalArgumentException("selector=" + text + " is unknown; use node-1, client(name), master(key),"
+                + " replica(key), minority, masters, replicas, sentinel-1, sentinels, all, rest");
     }
 }

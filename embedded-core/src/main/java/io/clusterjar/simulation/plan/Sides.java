@@ -10,11 +10,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Whom faults are about. */
+/** Validates, transforms and resolves the selectors of faults. */
 final class Sides {
     private Sides() {}
 
-    /** A fault's selectors, the first side first. */
+    /** Returns a fault's selectors in order. */
     static List<Selector> of(FaultSpec fault) {
         List<Selector> all = new ArrayList<>();
         var unused = map(fault, side -> {
@@ -24,7 +24,7 @@ final class Sides {
         return all;
     }
 
-    /** The same fault with other selectors in the places of its own. */
+    /** Returns a copy of the fault with each selector transformed. */
     static FaultSpec map(FaultSpec fault, UnaryOperator<Selector> change) {
         if (fault instanceof FaultSpec.Partition cut) {
             return new FaultSpec.Partition(
@@ -82,57 +82,57 @@ final class Sides {
         throw new AssertionError("fault=" + fault);
     }
 
-    /** Why one of its sides can never find anybody. */
+    /** Returns the reason why one of the fault's selectors can never match, if any. */
     static Optional<String> trouble(FaultSpec fault, Topology topology) {
         return of(fault).stream()
                 .flatMap(side -> side.trouble(topology).stream())
                 .findFirst();
     }
 
-    /** Why a fault that needs a cluster can never do anything. */
+    /** Returns an error text if the topology is not a cluster. */
     static Optional<String> troubleWithoutCluster(FaultSpec fault, Topology topology) {
         return topology.cluster()
                 ? Optional.empty()
-                : Optional.of(fault.verb() + " needs a cluster; this is standalone");
+                : Optional.of(fault.verb() + " needs a cluster, but this deployment is not one");
     }
 
-    /** Why a fault of replicas can never find any. */
+    /** Like {@link #trouble}, but also requires the topology to have replicas. */
     static Optional<String> troubleWithReplicas(FaultSpec fault, Topology topology) {
         return trouble(fault, topology).or(() -> Selector.replicas().trouble(topology));
     }
 
-    /** {@code side}, which is not everybody else. */
+    /** Rejects {@code rest}. */
     static Selector first(String verb, Selector side) {
         Objects.requireNonNull(side, "a");
         if (side == Selector.rest()) {
-            throw new IllegalArgumentException(verb + " " + side + ": rest is only a second side");
+            throw new IllegalArgumentException(verb + " " + side + ": rest is valid only as the second side");
         }
         return side;
     }
 
-    /** {@code side}, which is of nodes alone. */
+    /** Rejects {@code rest} and clients. */
     static Selector nodes(String verb, Selector side) {
         if (side == Selector.rest()) {
-            throw new IllegalArgumentException(verb + " " + side + ": rest is only for the second side of a link");
+            throw new IllegalArgumentException(verb + " " + side + ": rest is valid only as the second side of a link");
         }
         if (!side.clientNames().isEmpty()) {
-            throw new IllegalArgumentException(
-                    verb + " " + side + ": this is for nodes; clients are for cut, bridge and what makes links worse");
+            throw new IllegalArgumentException(verb + " " + side
+                    + ": this fault applies only to nodes; clients are valid in cut, bridge and link faults");
         }
         return side;
     }
 
-    /** {@code side}, which may be of replicas. */
+    /** Rejects {@code rest}, clients, and selectors that match only masters. */
     static Selector replicas(String verb, Selector side) {
         boolean masters =
                 side == Selector.masters() || side == Selector.minority() || side instanceof Selector.MasterOf;
         if (masters) {
-            throw new IllegalArgumentException(verb + " " + side + ": this is for replicas");
+            throw new IllegalArgumentException(verb + " " + side + ": this fault applies only to replicas");
         }
         return nodes(verb, side);
     }
 
-    /** The servers that a selector means now. */
+    /** Resolves a selector to nodes and sentinels. */
     static List<ServerNode> servers(Selector side, RedisDeployment deployment) {
         List<ServerNode> servers = new ArrayList<>();
         for (Endpoint found : side.bind(deployment)) {
@@ -141,7 +141,7 @@ final class Sides {
         return servers;
     }
 
-    /** The Redis nodes that a selector means now. */
+    /** Resolves a selector to Redis nodes, skipping sentinels. */
     static List<ClusterNode> bind(Selector side, RedisDeployment deployment) {
         List<ClusterNode> nodes = new ArrayList<>();
         for (Endpoint found : side.bind(deployment)) {

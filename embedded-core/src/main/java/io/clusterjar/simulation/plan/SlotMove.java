@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A slot on its way from one master to another, as {@code redis-cli --cluster reshard} moves it. Until the fault is
- * closed half of its keys go; then the others, and the target takes the slot. If a failover in between has torn the two
- * apart, all keys come home to whoever owns the slot, as {@code redis-cli --cluster fix} has it.
+ * A slot migration, performed like {@code redis-cli --cluster reshard}. Half of the keys move before the fault is
+ * closed and the rest afterwards. If a failover interrupts it, all keys return to the slot's owner, as with
+ * {@code redis-cli --cluster fix}.
  */
 final class SlotMove implements Fault {
     private static final Duration PERIOD = Duration.ofMillis(100);
 
     private static final int MOST_KEYS = 10;
     /**
-     * What a master said before it gave the slot away may be on its way for as long as the network is cut, and takes the
-     * slot from its new owner if it names a newer epoch: then it is nobody's. Nodes talk to each other within a second.
+     * Periods to wait on a healthy network before finishing. A partition can delay a message from the old owner, and a
+     * newer epoch in it would leave the slot unassigned. Nodes exchange messages within a second.
      */
     private static final int PERIODS_TO_BE_SURE = 15;
 
@@ -40,12 +40,12 @@ final class SlotMove implements Fault {
     private final int staying;
     private Optional<ClusterNode> busy = Optional.empty();
     private boolean closing;
-    /** For how many periods it has seemed done while the network was whole; 0 when it does not. */
+    /** The number of periods for which the migration has appeared complete on a healthy network. */
     private int settledPeriods;
 
     private volatile boolean done;
 
-    /** Opens the slot on both sides. */
+    /** Marks the slot as importing and migrating. */
     SlotMove(RedisDeployment deployment, int slot, ClusterNode owner, ClusterNode target) {
         this.deployment = deployment;
         this.links = LocalLinks.administrative(Backstage.of(deployment, Launcher.class));
@@ -82,7 +82,7 @@ final class SlotMove implements Fault {
         }
     }
 
-    /** The master that got the slot was replaced by a replica that had not heard of it: now it is nobody's. */
+    /** Assigns an orphaned slot, whose new owner failed over before its replica learned of the migration. */
     private void giveToWhoHasMost() {
         deployment.masters().stream()
                 .max(Comparator.comparingInt(
@@ -94,7 +94,7 @@ final class SlotMove implements Fault {
                 });
     }
 
-    /** Looks twice: when all seems done, and when nothing can change it any more. */
+    /** Checks for completion twice, {@link #PERIODS_TO_BE_SURE} periods apart. */
     private void settle(ClusterNode owner) {
         if (settledPeriods == 0 || settledPeriods > PERIODS_TO_BE_SURE) {
             boolean isSettled = isSettled(owner);
@@ -105,7 +105,7 @@ final class SlotMove implements Fault {
         }
     }
 
-    /** Whether a node has not answered yet to the last MIGRATE. */
+    /** Returns true if the last MIGRATE has not completed. */
     private boolean isBusy() {
         if (busy.isPresent() && links.isAnswered(Backstage.of(busy.get(), Member.class))) {
             busy = Optional.empty();
@@ -114,15 +114,15 @@ final class SlotMove implements Fault {
     }
 
     /**
-     * Does what can be done now to have all keys with one node, which everybody takes for the owner; whether that is
-     * so. Who imports a slot hears of no new owner by himself, and lets no key go before he is told.
+     * Takes the next step towards one agreed owner with all keys, and returns true when that is reached. An importing
+     * node ignores ownership updates, so it needs an explicit SETSLOT before it can release keys.
      */
     private boolean isSettled(ClusterNode owner) {
         ClusterNode home = isOnItsWay(owner) ? target : owner;
         if (home == owner && isOpen(owner) && !setSlot(owner, "STABLE")) {
-            return false; // while it exports the slot it takes no key for it
+            return false; // a migrating node does not accept keys for the slot
         }
-        if (home != owner && !knows(home, owner)) { // it lost sight of a master that was replaced: it would take no key
+        if (home != owner && !knows(home, owner)) { // it missed the owner's failover and would reject keys
             if (setSlot(home, "NODE", owner.id())) {
                 setSlot(home, "IMPORTING", owner.id());
             }
@@ -151,7 +151,7 @@ final class SlotMove implements Fault {
         return closed;
     }
 
-    /** Whether both sides still know of it. */
+    /** Returns true if both nodes still have the migration open. */
     private boolean isOnItsWay(ClusterNode owner) {
         return owner != target
                 && target.isRunning()
@@ -175,16 +175,14 @@ final class SlotMove implements Fault {
     private boolean setSlot(ClusterNode node, String how, String... id) {
         List<String> words = new ArrayList<>(List.of("CLUSTER", "SETSLOT", Integer.toString(slot), how));
         words.addAll(List.of(id));
-        // Redis writes it down, but does not wait for the disk: a loss of power would bring back what was before.
+        // Redis saves nodes.conf without fsync here, so a power loss would undo the change.
         return Errand.orders(node, words.toArray(String[]::new)) && Errand.orders(node, "CLUSTER", "SAVECONFIG");
     }
 
-    /**
-     * Sends keys from one to the other. What an owner has himself is newer than what a stray has kept: that is deleted.
-     */
+    /** Migrates keys. A stale copy on a node that does not own the slot is deleted if the destination has the key. */
     private void migrate(ClusterNode from, ClusterNode to, int most) {
         if (inside(to).handsOver()) {
-            return; // two that hand over to each other wait for each other, for the whole time-out
+            return; // two nodes that migrate to each other block until the timeout
         }
         List<byte[]> keys = inside(from).someKeysIn(slot, most);
         boolean stray = !from.owns(slot);

@@ -1,28 +1,27 @@
 package io.clusterjar.simulation.plan;
 
 /**
- * What a plan of faults must know of a cluster before there is one. Masters are the first nodes; the replicas of master
- * {@code m} are not told, since they change.
+ * The shape of a deployment, used to generate and validate plans before it starts. Masters are the first nodes.
  *
- * @param masters how many masters
- * @param replicasPerMaster how many replicas of each
- * @param nodeTimeoutMs after how long without an answer a node is suspected
- * @param cluster whether it is a cluster, and not standalone masters with their replicas
- * @param sentinels how many sentinels watch the masters
+ * @param masters the number of masters
+ * @param replicasPerMaster the number of replicas per master
+ * @param nodeTimeoutMs the time after which an unresponsive node is suspected
+ * @param cluster true for a cluster, false for a standalone or Sentinel deployment
+ * @param sentinels the number of sentinels
  * @since 0.1.0
  */
 public record Topology(int masters, int replicasPerMaster, long nodeTimeoutMs, boolean cluster, int sentinels) {
-    /** Of a cluster. */
+    /** Creates the topology of a cluster. */
     public Topology(int masters, int replicasPerMaster, long nodeTimeoutMs) {
         this(masters, replicasPerMaster, nodeTimeoutMs, true, 0);
     }
 
-    /** How many Redis nodes. */
+    /** Returns the number of Redis nodes, excluding sentinels. */
     public int nodes() {
         return masters * (1 + replicasPerMaster);
     }
 
-    /** How many servers: the Redis nodes first, then the sentinels. */
+    /** Returns the number of Redis nodes plus sentinels. */
     public int servers() {
         return nodes() + sentinels;
     }

@@ -8,28 +8,28 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
 /**
- * How a link is worse than a healthy one.
+ * A kind of link degradation: latency, packet loss, intermittent outages or a bandwidth limit.
  *
  * @since 0.1.0
  */
 public sealed interface Weakness {
-    /** Makes a link so. */
+    /** Applies the degradation to a link. Closing the result removes it. */
     Fault apply(Network.Link link);
 
-    /** The word that the text form of such a fault begins with. */
+    /** Returns the first word of the fault's text form, such as {@code slow}. */
     String verb();
 
-    /** Its part of the text form. */
+    /** Returns the {@code name=value} options of the text form. */
     String text();
 
     /**
-     * Everything takes longer.
+     * Added latency.
      *
-     * @param latency how much at least
-     * @param jitter how much more by chance
+     * @param latency the minimum delay
+     * @param jitter the maximum additional random delay
      */
     record Slow(Duration latency, Duration jitter) implements Weakness {
-        /** Checks the times, and rounds them to microseconds. */
+        /** Validates the times and truncates them to microseconds. */
         public Slow {
             Objects.requireNonNull(jitter, "jitter");
             Objects.requireNonNull(latency, "latency");
@@ -54,15 +54,15 @@ public sealed interface Weakness {
     }
 
     /**
-     * Segments are lost, and come later.
+     * Packet loss. Lost segments are retransmitted, so they arrive late.
      *
-     * @param probability of each
+     * @param probability the probability of losing each segment; 0 to 1
      */
     record Lossy(double probability) implements Weakness {
-        /** Checks the probability. */
+        /** Validates the probability. */
         public Lossy {
             if (!(probability >= 0 && probability <= 1)) {
-                throw new IllegalArgumentException("probability=" + probability + " is not within 0 to 1");
+                throw new IllegalArgumentException("probability=" + probability + " must be between 0 and 1");
             }
         }
 
@@ -83,20 +83,20 @@ public sealed interface Weakness {
     }
 
     /**
-     * It works for a while, then not for a while, and so on.
+     * A link that alternates between up and down.
      *
-     * @param up how long it works
-     * @param down how long it does not
+     * @param up the length of each working period
+     * @param down the length of each outage
      */
     record Flaky(Duration up, Duration down) implements Weakness {
-        /** Checks the times, and rounds them to milliseconds. */
+        /** Truncates the times to milliseconds. At least one must be 1 ms or more. */
         public Flaky {
             Objects.requireNonNull(down, "down");
             Objects.requireNonNull(up, "up");
             up = TimeLimits.check("up", up).truncatedTo(ChronoUnit.MILLIS);
             down = TimeLimits.check("down", down).truncatedTo(ChronoUnit.MILLIS);
             if (up.isZero() && down.isZero()) {
-                throw new IllegalArgumentException("up and down are both less than 1 ms");
+                throw new IllegalArgumentException("up or down must be 1ms or more");
             }
         }
 
@@ -117,15 +117,15 @@ public sealed interface Weakness {
     }
 
     /**
-     * Little passes.
+     * A bandwidth limit.
      *
-     * @param bytesPerSecond how much
+     * @param bytesPerSecond the limit; 1 or more
      */
     record Narrow(long bytesPerSecond) implements Weakness {
-        /** Checks the number. */
+        /** Validates the limit. */
         public Narrow {
             if (bytesPerSecond < 1) {
-                throw new IllegalArgumentException("bytesPerSecond=" + bytesPerSecond + " is not 1 or more");
+                throw new IllegalArgumentException("bytesPerSecond=" + bytesPerSecond + " must be 1 or more");
             }
         }
 

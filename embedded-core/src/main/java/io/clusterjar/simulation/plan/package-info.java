@@ -1,6 +1,6 @@
 /**
- * What is broken in a run, when, and for whom: plans of faults as data. They are written by hand or drawn from a seed
- * by a mix, have a text form, and can be done to any deployment. Knows nothing of runs.
+ * Fault plans: schedules of faults represented as data. A plan is scripted or generated from a seed, and has a text
+ * form. Its faults can be injected into any deployment.
  */
 @NullMarked
 package io.clusterjar.simulation.plan;
