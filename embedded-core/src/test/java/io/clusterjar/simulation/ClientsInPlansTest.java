@@ -114,7 +114,7 @@ class ClientsInPlansTest {
         assertThat(result.violation())
                 .get()
                 .extracting(InvariantViolation::toString)
-                .isEqualTo("plan: client(insid) of the plan was never there; the clients of this run are"
+                .isEqualTo("plan: client(insid) is in the fault plan but was never created; the clients of this run are"
                         + " [inside, outside]");
     }
 

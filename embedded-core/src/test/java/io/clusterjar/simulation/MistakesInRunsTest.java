@@ -57,7 +57,7 @@ class MistakesInRunsTest {
 
         assertThat(result.violatedAt()).isEqualTo(Duration.ofSeconds(1));
         assertThat(result.report())
-                .contains("seed 1 breaks simulation-works: a network task or test timer failed:")
+                .contains("seed 1 violates simulation-works: a network task or test timer failed:")
                 .contains("as if a segment was lost")
                 .contains(result.replayLine());
     }
@@ -66,9 +66,8 @@ class MistakesInRunsTest {
 
     @Test
     void shouldSayWhatToDoWhenATaskWaitsForACommand() {
-        String remedy = " here: this is a task of run.schedule(..), a callback, a condition or an invariant, and time"
-                + " stands still until it returns; say executeAsync(..).thenAccept(..), or wait on a thread: "
-                + "run.thread(name, body)";
+        String remedy = " here: scheduled tasks, callbacks, conditions and invariants must not block; use "
+                + "executeAsync(..).thenAccept(..) or run.thread(name, body)";
 
         assertThat(violationInTask(run -> run.client("c").set("k", "v"))).contains("c cannot wait for SET" + remedy);
         assertThat(violationInTask(run -> run.client("c").waitFor("k", 1, Duration.ofSeconds(1))))
@@ -109,7 +108,7 @@ class MistakesInRunsTest {
     void shouldSayThatItCannotWaitWhenAConditionOrAnInvariantAsksAClient() {
         assertThat(violation(run -> run.thread(
                         "t", () -> run.await(() -> "v".equals(run.client("c").get("k")), Duration.ofSeconds(2)))))
-                .contains("c cannot wait for GET here: this is a task of run.schedule(..), a callback, a condition");
+                .contains("c cannot wait for GET here: scheduled tasks, callbacks, conditions and invariants");
         assertThat(simulation(run -> run.schedule(
                                 Duration.ofSeconds(1),
                                 () -> run.cluster().node(0).crash()))
@@ -159,7 +158,7 @@ class MistakesInRunsTest {
                     run.cluster().network().isolate(run.cluster().node(0));
                     client.get("k");
                 })))
-                .contains("c: GET k was sent to node-1 (127.0.0.1:7000), no reply came within 2000 ms");
+                .contains("c: GET k was sent to node-1 (127.0.0.1:7000), but no reply arrived within 2s");
     }
 
     // ---- what is out of bounds
@@ -167,25 +166,25 @@ class MistakesInRunsTest {
     @Test
     void shouldSayWhatIsWrongWhenARunIsAskedForWhatCannotBe() {
         assertThat(violation(run -> run.schedule(Duration.ofMillis(-1), () -> {})))
-                .contains("delay=PT-0.001S is negative");
+                .contains("delay=-1ms must not be negative");
         assertThat(violation(run -> run.schedule(ENDLESS, () -> {})))
                 .contains("delay=")
-                .contains("is more than fifty years");
-        assertThat(violation(run -> run.thread("t", () -> run.sleep(ENDLESS)))).contains("is more than fifty years");
+                .contains("exceeds the limit of 50 years");
+        assertThat(violation(run -> run.thread("t", () -> run.sleep(ENDLESS)))).contains("exceeds the limit of 50 years");
         assertThat(violation(run -> run.thread("t", () -> run.await(() -> true, ENDLESS))))
-                .contains("is more than fifty years");
-        assertThat(violation(run -> run.client("c").timeout(ENDLESS))).contains("is more than fifty years");
+                .contains("exceeds the limit of 50 years");
+        assertThat(violation(run -> run.client("c").timeout(ENDLESS))).contains("exceeds the limit of 50 years");
         assertThat(violation(run -> run.fail(null, null))).contains("NullPointerException: invariant");
         assertThat(violation(run -> run.fail("x", null))).contains("NullPointerException: message");
-        assertThat(violation(run -> run.fail(" ", "x"))).contains("invariant=  is no name");
+        assertThat(violation(run -> run.fail(" ", "x"))).contains("invariant=\" \" must not be blank");
         assertThat(violation(run -> run.reached(null))).contains("NullPointerException: probe");
         assertThat(violation(run -> run.cluster().node(0).clock().skew(ENDLESS.negated())))
                 .contains("difference=")
-                .contains("is more than fifty years");
+                .contains("exceeds the limit of 50 years");
         assertThat(violation(run -> run.thread("t", () -> run.cluster().clock().advance(ENDLESS))))
-                .contains("duration=PT2562047788015215H30M7S is more than fifty years");
+                .contains("duration=106751991167300d15h30m7s exceeds the limit of 50 years");
         assertThat(violation(run -> run.cluster().network().allLinks().latency(ENDLESS)))
-                .contains("latency=PT2562047788015215H30M7S is more than fifty years");
+                .contains("latency=106751991167300d15h30m7s exceeds the limit of 50 years");
     }
 
     @Test
@@ -194,7 +193,7 @@ class MistakesInRunsTest {
 
         assertThatThrownBy(late::run)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("step=@5000+10 crash node-1 would never begin: the run is healed after 5000 ms");
+                .hasMessageContaining("step=@5000+10 crash node-1 would never start: the fault phase ends after 5s");
         assertThatThrownBy(() -> late.runSeed(1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> late.prepare(1)).isInstanceOf(IllegalArgumentException.class);
         assertThat(late.duration(Duration.ofMillis(5001)).runSeed(1).probes()).contains("fault-crash");
@@ -205,7 +204,7 @@ class MistakesInRunsTest {
     void shouldRefuseAStepWhenBothItsSidesAreTheSame(String fault) {
         assertThatThrownBy(simulation(run -> {}).faults(FaultPlan.parse("@1+10 " + fault))::run)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("step=@1+10 " + fault + " cuts nobody off: both sides are the same");
+                .hasMessageContaining("step=@1+10 " + fault + " has no effect: both sides are the same");
     }
 
     @Test
@@ -226,14 +225,14 @@ class MistakesInRunsTest {
 
         assertThatThrownBy(() -> simulation.duration(ENDLESS))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("is more than fifty years");
+                .hasMessageContaining("exceeds the limit of 50 years");
         assertThatThrownBy(() -> simulation.duration(Duration.ofNanos(1)))
-                .hasMessage("duration=PT0.000000001S is not 1 ms or more");
-        assertThatThrownBy(() -> simulation.duration(Duration.ofDays(-1))).hasMessage("duration=PT-24H is negative");
+                .hasMessage("duration=0.000001ms must be 1ms or more");
+        assertThatThrownBy(() -> simulation.duration(Duration.ofDays(-1))).hasMessage("duration=-1d must not be negative");
         assertThatThrownBy(() -> simulation.convergence(ENDLESS)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new FaultStep(ENDLESS, Duration.ZERO, FaultText.parse("pause all")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("at=PT2562047788015215H30M7S is more than fifty years");
+                .hasMessageContaining("at=106751991167300d15h30m7s exceeds the limit of 50 years");
     }
 
     @ParameterizedTest
@@ -247,7 +246,7 @@ class MistakesInRunsTest {
     void shouldSayThatItIsTooLongWhenAFaultIsAbsurd(String fault) {
         assertThatThrownBy(() -> FaultText.parse(fault))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("is more than fifty years");
+                .hasMessageContaining("exceeds the limit of 50 years");
     }
 
     @Test
@@ -256,6 +255,6 @@ class MistakesInRunsTest {
 
         assertThatThrownBy(() -> Simulation.of(spec))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("directory: the disks of simulated nodes are simulated as well; leave it out");
+                .hasMessage("A simulation uses simulated disks; remove directory(..) from the builder");
     }
 }

@@ -56,8 +56,8 @@ class PowerLossTest {
         client.set("k", "before");
         cluster.await().replicated();
         master.crash(CrashMode.POWER_LOSS);
-        writeInVain("no reply came within 2000 ms");
-        writeInVain("reached no node within 2000 ms");
+        writeInVain("no reply arrived within 2s");
+        writeInVain("reached no node within 2s");
 
         cluster.await().masterOf("k").isNot(master);
         cluster.await().clusterOk();

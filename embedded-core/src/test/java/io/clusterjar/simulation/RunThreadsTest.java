@@ -90,7 +90,7 @@ class RunThreadsTest {
         assertThat(result.violation()).isPresent();
         assertThat(result.violation().orElseThrow().getCause()).isInstanceOf(AssertionError.class);
         assertThat(result.violatedAt()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(result.report()).contains("seed 1 breaks workload").contains("something");
+        assertThat(result.report()).contains("seed 1 violates workload").contains("something");
     }
 
     @Test
@@ -104,7 +104,7 @@ class RunThreadsTest {
                 .convergence(Duration.ofSeconds(10))
                 .runSeed(1);
         assertThat(result.violation().orElseThrow())
-                .hasMessageContaining("has not ended within 10000 ms of healing")
+                .hasMessageContaining("threads did not finish within 10s of healing")
                 .hasMessageContaining("thread endless waits at io.clusterjar.simulation.");
     }
 

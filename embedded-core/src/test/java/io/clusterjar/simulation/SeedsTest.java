@@ -93,7 +93,7 @@ class SeedsTest {
 
         assertThatThrownBy(() -> simulation().run())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("-Dclusterjar.seed=\"1-3\" is not made of numbers and ranges");
+                .hasMessageContaining("-Dclusterjar.seed=\"1-3\" must consist of numbers and ranges");
     }
 
     @Test
@@ -105,15 +105,15 @@ class SeedsTest {
         assertThat(ran).containsExactly(Long.MAX_VALUE - 1, Long.MAX_VALUE, Long.MIN_VALUE);
         assertThatThrownBy(() -> simulation().seeds("9223372036854775808"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("9223372036854775808 is not within -9223372036854775808 to 9223372036854775807");
+                .hasMessageContaining("9223372036854775808 must be between -9223372036854775808 and 9223372036854775807");
         assertThatThrownBy(() -> simulation().seeds(Long.MIN_VALUE + ".." + Long.MAX_VALUE))
-                .hasMessageContaining("is not within 1 to 10000 seeds");
+                .hasMessageContaining("must select 1 to 10000 seeds");
     }
 
     @Test
     void shouldRefuseWhenATextNamesNothing() {
-        assertThatThrownBy(() -> simulation().seeds(",")).hasMessageContaining("is not made of numbers and ranges");
-        assertThatThrownBy(() -> simulation().seeds("")).hasMessageContaining("is not made of numbers and ranges");
+        assertThatThrownBy(() -> simulation().seeds(",")).hasMessageContaining("must consist of numbers and ranges");
+        assertThatThrownBy(() -> simulation().seeds("")).hasMessageContaining("must consist of numbers and ranges");
     }
 
     @Test
@@ -129,6 +129,6 @@ class SeedsTest {
         assertThatThrownBy(() -> simulation().seedRange(2, 1)).hasMessage("last=1 is less than first=2");
         assertThatThrownBy(() -> simulation().seedRange(-1, Long.MAX_VALUE))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("more than a long can count");
+                .hasMessageContaining("spans more than Long.MAX_VALUE seeds");
     }
 }

@@ -57,7 +57,7 @@ class ShrinkerTest {
         assertThat(shrunk.after().replayLine()).contains("size=2x0:1x1");
         assertThat(shrunk.report())
                 .contains("34 faults to 2 faults")
-                .contains("it alone: simulation.replay(line) with\n"
+                .contains("reproduce with simulation.replay(line):\n"
                         + shrunk.after().replayLine());
     }
 
@@ -76,7 +76,7 @@ class ShrinkerTest {
         assertThat(simulation.timelineOf(again).jsonLines())
                 .as("of the small cluster")
                 .contains("node-2", "both are down")
-                .doesNotContain("node-3", "run once more the seed");
+                .doesNotContain("node-3", "when repeated");
         assertThat(simulation.shrink(again, 1).after()).isEqualTo(again);
         assertThat(shrunk.simulation().run().failures())
                 .extracting(SeedResult::traceHash)
@@ -140,7 +140,7 @@ class ShrinkerTest {
 
         assertThatThrownBy(() -> simulation.shrink(passed))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("seed=1 breaks nothing");
+                .hasMessageContaining("seed=1 passed, so there is nothing to shrink");
     }
 
     @Test
@@ -167,7 +167,7 @@ class ShrinkerTest {
 
         Shrunk shrunk = simulation.shrink(simulation.runSeed(1), 3);
 
-        assertThat(shrunk.report()).contains("10.0 s to 5.0 s");
+        assertThat(shrunk.report()).contains("10.0 s to 5s");
         assertThat(shrunk.simulation().run().failures()).hasSize(1);
     }
 

@@ -113,7 +113,7 @@ class SimulationTest {
         assertThat(simulation.replay(first.replayLine())).isEqualTo(first);
         assertThat(first.remark()).isEmpty();
         assertThat(changed.replay(first.replayLine()).report())
-                .contains("this is not the run of the replay line: the code under test has changed since, or");
+                .contains("the replay differs from the original run: the code under test has changed, or");
     }
 
     @Test
@@ -132,10 +132,10 @@ class SimulationTest {
                         .replay(older.replaceFirst("trace=[0-9a-f]+", "trace=1"))
                         .remark())
                 .hasValueSatisfying(
-                        remark -> assertThat(remark).contains("not the run").contains(both));
+                        remark -> assertThat(remark).contains("differs from the original run").contains(both));
         assertThatThrownBy(() -> simulation.faults(FaultMix.standard()).replay(older))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("is of other faults")
+                .hasMessageContaining("belongs to a different fault plan")
                 .hasMessageContaining(both);
     }
 

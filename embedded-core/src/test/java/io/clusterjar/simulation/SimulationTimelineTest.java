@@ -95,7 +95,7 @@ class SimulationTimelineTest {
                     .contains("\ntimeline: " + directory.resolve(file).toAbsolutePath() + "\n");
         }
         assertThat(error.getMessage())
-                .contains("it alone: -Dclusterjar.seed=11 or CLUSTERJAR_SEED=11\n" + ReplayLine.PREFIX);
+                .contains("reproduce with -Dclusterjar.seed=11 or CLUSTERJAR_SEED=11\n" + ReplayLine.PREFIX);
         assertThat(Files.readString(directory.resolve(written().get(1))))
                 .contains("\"violation\"")
                 .contains("lost it");
@@ -135,7 +135,7 @@ class SimulationTimelineTest {
         AssertionError error = failure(losing().run());
 
         assertThat(error)
-                .hasMessageContaining("seed 1 breaks workload")
+                .hasMessageContaining("seed 1 violates workload")
                 .hasMessageContaining("timeline: could not be written: ");
         assertThat(error.getCause()).hasMessageContaining("lost it");
         assertThat(error.getSuppressed()).hasSize(1).hasOnlyElementsOfType(UncheckedIOException.class);
@@ -156,7 +156,7 @@ class SimulationTimelineTest {
 
         assertThat(error)
                 .hasMessageContaining("first: the first run alone")
-                .hasMessageContaining("run once more the seed passes: something in it does not come from the seed");
+                .hasMessageContaining("the seed passed when repeated: the test is nondeterministic");
         assertThat(written()).hasSize(2);
     }
 
@@ -171,7 +171,7 @@ class SimulationTimelineTest {
 
         String said = new TimelineFiles(smaller, TimelineFiles.Place.ofCaller()).write(failure, troubles);
 
-        assertThat(said).contains("the run could not be done again").contains("node-3");
+        assertThat(said).contains("the run could not be repeated").contains("node-3");
         assertThat(troubles).hasSize(1);
     }
 

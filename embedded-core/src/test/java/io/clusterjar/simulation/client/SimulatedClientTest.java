@@ -149,7 +149,7 @@ class SimulatedClientTest {
             assertThatThrownBy(() -> client.set("k", "2"))
                     .isInstanceOf(UnknownOutcomeException.class)
                     .hasMessageContaining("c1: SET k")
-                    .hasMessageContaining("no reply came within 2000 ms");
+                    .hasMessageContaining("no reply arrived within 2s");
             assertThat(cut.isActive()).isTrue();
         }
         assertThat(nowMs() - before).isEqualTo(2_000);
@@ -161,7 +161,7 @@ class SimulatedClientTest {
         try (Fault cut = cluster.network().isolate(client.view(), Cut.RESET)) {
             assertThatThrownBy(() -> client.set("k", "2"))
                     .isInstanceOf(NotReachedException.class)
-                    .hasMessageContaining("reached no node within 2000 ms")
+                    .hasMessageContaining("reached no node within 2s")
                     .hasMessageContaining("refused");
             assertThat(cut.isActive()).isTrue();
         }
@@ -258,7 +258,7 @@ class SimulatedClientTest {
         client.disconnect();
         assertThatThrownBy(() -> client.waitFor("k", 1, Duration.ofSeconds(1)))
                 .isInstanceOf(UnknownOutcomeException.class)
-                .hasMessageContaining("nothing was written over one to " + master.name());
+                .hasMessageContaining("there are none to " + master.name());
         client.get("k");
         client.execute("EXISTS", "k");
         client.execute("OBJECT", "ENCODING", "k");

@@ -81,12 +81,12 @@ class FaultMixTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            standard crash      | crash holds no number
-            standard crash=x    | crash=x holds no number
-            standard crash=-1   | weight=-1 is not within 0 to 1000000
-            standard crush=1    | kind=crush is neither perMinute nor one of [isolation, halves
-            standard perMinute=-1 | faults=-1.0 is not 0 or more
-            other               | does not begin with standard
+            standard crash      | crash must have the form name=number
+            standard crash=x    | crash=x must have the form name=number
+            standard crash=-1   | weight=-1 must be between 0 and 1000000
+            standard crush=1    | kind=crush must be perMinute or one of [isolation, halves
+            standard perMinute=-1 | faults=-1.0 must be 0 or more
+            other               | must start with standard
             """)
     void shouldSayWhatCannotBeReadWhenItIsNoMix(String text, String message) {
         assertThatThrownBy(() -> FaultMix.parse(text))

@@ -117,15 +117,15 @@ class FaultPlanTest {
     void shouldNameTheStepAndWhatThereIsWhenAStepCannotBeRead() {
         assertThatThrownBy(() -> FaultPlan.parse("@1+1 crash node-1; @5+5 crash node-2 mode=FOO"))
                 .hasMessage(
-                        "step=@5+5 crash node-2 mode=FOO: fault=crash node-2 mode=FOO: mode=FOO is none of [PROCESS, "
+                        "step=@5+5 crash node-2 mode=FOO: fault=crash node-2 mode=FOO: mode=FOO must be one of [PROCESS, "
                                 + "POWER_LOSS]");
-        assertThatThrownBy(() -> FaultPlan.parse("@5+5 explode node-2")).hasMessageContaining("there are [cut, ");
+        assertThatThrownBy(() -> FaultPlan.parse("@5+5 explode node-2")).hasMessageContaining("use one of [cut, ");
     }
 
     @Test
     void shouldSayTheNameWhenANodeGoesByANumber() {
         assertThatThrownBy(() -> FaultPlan.parse("@1+1 cut 0,3 rest"))
-                .hasMessageContaining("nodes go by their names, which count from 1; the node at index 0 is node-1");
+                .hasMessageContaining("select nodes by name, starting at node-1; the node at index 0 is node-1");
     }
 
     @Test
@@ -158,24 +158,24 @@ class FaultPlanTest {
     @Test
     void shouldRefuseWhatCannotBeWritten() {
         assertThatThrownBy(() -> new Order.Setting(Selector.all(), "masteruser", "a(b"))
-                .hasMessage("value=a(b has blanks, ; or (");
+                .hasMessage("value=a(b must not contain whitespace, ; or (");
         assertThatThrownBy(() -> new Weakness.Flaky(Duration.ofNanos(900_000), Duration.ZERO))
-                .hasMessage("up and down are both less than 1 ms");
+                .hasMessage("up or down must be 1ms or more");
         assertThatThrownBy(() -> new RequestTrouble(
                         Selector.all(), "", "a,", 0, new RequestTrouble.Happening.Delay(Duration.ofMillis(5))))
                 .hasMessageStartingWith("key=a, ends with a comma");
         assertThatThrownBy(() -> new FaultSpec.Partition(
                         Selector.nodes(0), Selector.rest(), EnumSet.noneOf(Plane.class), false, CutMode.HOLD))
-                .hasMessage("planes=[] has nothing in it");
+                .hasMessage("planes=[] must not be empty");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "crash node-9 | node-9 is none of the cluster's nodes, of which there are 6, node-1 to node-6",
-                "cut node-1,node-7 rest | node-7 is none of the cluster's nodes",
-                "cut node-1 node-2,node-70,client(c) | node-70 is none of the cluster's nodes",
+                "crash node-9 | node-9 does not exist; the deployment has node-1 to node-6",
+                "cut node-1,node-7 rest | node-7 does not exist",
+                "cut node-1 node-2,node-70,client(c) | node-70 does not exist",
             })
     void shouldRefuseWhenAPlanNamesANodeThatIsNotThere(String fault, String why) {
         FaultPlan plan = FaultPlan.parse("@1+1 crash node-1; @5+5 " + fault);
@@ -201,7 +201,7 @@ class FaultPlanTest {
 
         assertThatThrownBy(() -> simulation.faults(plan))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(fault.substring(6) + " finds nobody");
+                .hasMessageContaining(fault.substring(6) + " matches nothing");
         Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1)).faults(plan);
     }
 
@@ -214,7 +214,7 @@ class FaultPlanTest {
 
         assertThatThrownBy(() -> simulation.faults(FaultPlan.parse("@5+5 " + fault)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(fault + " cuts nobody off: it takes 4 on a ring");
+                .hasMessageContaining(fault + " has no effect: a ring needs at least 4 nodes");
         for (long seed = 0; seed < 100; seed++) {
             assertThat(FaultMix.standard()
                             .plan(seed, new Topology(3, 0, 1000), Duration.ofMinutes(5))

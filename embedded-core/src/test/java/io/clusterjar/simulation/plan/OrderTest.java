@@ -45,14 +45,14 @@ class OrderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            failover masters                | failover masters: this is for replicas
-            wipe master(cart)               | wipe master(cart): this is for replicas
+            failover masters                | failover masters: this fault applies only to replicas
+            wipe master(cart)               | wipe master(cart): this fault applies only to replicas
             config node-1 no-such-thing=1   | Unknown option
             config node-1 hz=fast           | hz=fast
             config node-1 tcp-backlog=7     | can't set immutable config
-            config node-1 port=7777         | port=7777: nodes stay at their addresses
-            move node-1 from=16384          | from=16384 is not within 0 to 16383
-            config node-1                   | one name=value is wanted
+            config node-1 port=7777         | port=7777: a fault plan cannot change a node's address
+            move node-1 from=16384          | from=16384 must be between 0 and 16383
+            config node-1                   | exactly one name=value is required
             """)
     void shouldRefuseWhenItCanNeverDoAnything(String text, String message) {
         assertThatThrownBy(() -> FaultText.parse(text))
@@ -67,7 +67,7 @@ class OrderTest {
 
         assertThatThrownBy(() -> simulation.faults(FaultPlan.parse("@1+1 " + fault)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("without replicas");
+                .hasMessageContaining("has no replicas");
     }
 
     @ParameterizedTest
