@@ -170,7 +170,8 @@ class MistakesInRunsTest {
         assertThat(violation(run -> run.schedule(ENDLESS, () -> {})))
                 .contains("delay=")
                 .contains("exceeds the limit of 50 years");
-        assertThat(violation(run -> run.thread("t", () -> run.sleep(ENDLESS)))).contains("exceeds the limit of 50 years");
+        assertThat(violation(run -> run.thread("t", () -> run.sleep(ENDLESS))))
+                .contains("exceeds the limit of 50 years");
         assertThat(violation(run -> run.thread("t", () -> run.await(() -> true, ENDLESS))))
                 .contains("exceeds the limit of 50 years");
         assertThat(violation(run -> run.client("c").timeout(ENDLESS))).contains("exceeds the limit of 50 years");
@@ -228,7 +229,8 @@ class MistakesInRunsTest {
                 .hasMessageContaining("exceeds the limit of 50 years");
         assertThatThrownBy(() -> simulation.duration(Duration.ofNanos(1)))
                 .hasMessage("duration=0.000001ms must be 1ms or more");
-        assertThatThrownBy(() -> simulation.duration(Duration.ofDays(-1))).hasMessage("duration=-1d must not be negative");
+        assertThatThrownBy(() -> simulation.duration(Duration.ofDays(-1)))
+                .hasMessage("duration=-1d must not be negative");
         assertThatThrownBy(() -> simulation.convergence(ENDLESS)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new FaultStep(ENDLESS, Duration.ZERO, FaultText.parse("pause all")))
                 .isInstanceOf(IllegalArgumentException.class)

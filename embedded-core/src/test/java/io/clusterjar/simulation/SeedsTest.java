@@ -105,7 +105,8 @@ class SeedsTest {
         assertThat(ran).containsExactly(Long.MAX_VALUE - 1, Long.MAX_VALUE, Long.MIN_VALUE);
         assertThatThrownBy(() -> simulation().seeds("9223372036854775808"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("9223372036854775808 must be between -9223372036854775808 and 9223372036854775807");
+                .hasMessageContaining(
+                        "9223372036854775808 must be between -9223372036854775808 and 9223372036854775807");
         assertThatThrownBy(() -> simulation().seeds(Long.MIN_VALUE + ".." + Long.MAX_VALUE))
                 .hasMessageContaining("must select 1 to 10000 seeds");
     }

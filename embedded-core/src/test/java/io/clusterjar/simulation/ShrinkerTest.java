@@ -167,7 +167,7 @@ class ShrinkerTest {
 
         Shrunk shrunk = simulation.shrink(simulation.runSeed(1), 3);
 
-        assertThat(shrunk.report()).contains("10.0 s to 5s");
+        assertThat(shrunk.report()).contains("10s to 5s");
         assertThat(shrunk.simulation().run().failures()).hasSize(1);
     }
 

@@ -131,8 +131,9 @@ class SimulationTest {
         assertThat(simulation
                         .replay(older.replaceFirst("trace=[0-9a-f]+", "trace=1"))
                         .remark())
-                .hasValueSatisfying(
-                        remark -> assertThat(remark).contains("differs from the original run").contains(both));
+                .hasValueSatisfying(remark -> assertThat(remark)
+                        .contains("differs from the original run")
+                        .contains(both));
         assertThatThrownBy(() -> simulation.faults(FaultMix.standard()).replay(older))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("belongs to a different fault plan")

@@ -70,10 +70,10 @@ class SimulationPagesTest {
                 .failed()
                 .stream()
                 .findFirst()
-                .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable())
+                .flatMap(event ->
+                        event.getRequiredPayload(TestExecutionResult.class).getThrowable())
                 .orElseThrow()
                 .getMessage();
-        System.out.println(message); // DEBUG
 
         for (String shown : List.of("counted 18 of 17 visits", "@15610+6341 pause node-3", "@30+3170 pause node-3")) {
             assertThat(message).contains(shown);
@@ -83,7 +83,8 @@ class SimulationPagesTest {
 
     @Test
     void shouldReplayAndShrinkWhenASeedFails() {
-        Simulation simulation = Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
+        Simulation simulation = Simulation.of(
+                        EmbeddedCluster.builder().masters(3).replicas(1))
                 .faults(FaultMix.standard())
                 .duration(Duration.ofMinutes(5))
                 .workload(run -> run.thread("visitor", () -> {
@@ -99,6 +100,7 @@ class SimulationPagesTest {
         assertThat(failure.passed()).isFalse();
         assertThat(replayed).isEqualTo(failure);
         assertThat(shrunk.after().plan().steps()).hasSize(1);
+        assertThat(simulation.runSeed(24, shrunk.after().plan()).passed()).isFalse();
     }
 
     @Test
@@ -110,7 +112,9 @@ class SimulationPagesTest {
 
         assertThat(plans).hasSizeGreaterThan(20);
         plans.forEach(plan -> FaultPlan.parse(plan).check(new Topology(3, 1, 15_000)));
-        assertThat(plans.stream().flatMap(plan -> FaultPlan.parse(plan).steps().stream()).map(FaultStep::fault)
+        assertThat(plans.stream()
+                        .flatMap(plan -> FaultPlan.parse(plan).steps().stream())
+                        .map(FaultStep::fault)
                         .map(fault -> fault.verb()))
                 .contains("cut ring bridge slow lossy flaky narrow crash pause skew drift messages disk".split(" "))
                 .contains("requests", "failover", "config", "move", "wipe");
@@ -159,12 +163,13 @@ class SimulationPagesTest {
 
     @Test
     void shouldRepeatTheTraceWhenTheSeedIsTheSame() {
-        Simulation simulation = Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
-                .faults(FaultMix.standard());
+        Simulation simulation =
+                Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1)).faults(FaultMix.standard());
         assertEquals(simulation.runSeed(7).traceHash(), simulation.runSeed(7).traceHash());
     }
 
     private static String page(String name) throws IOException {
-        return Files.readString(Path.of("").toAbsolutePath().resolveSibling("docs").resolve(name));
+        return Files.readString(
+                Path.of("").toAbsolutePath().resolveSibling("docs").resolve(name));
     }
 }

@@ -163,7 +163,7 @@ class FaultPlanTest {
                 .hasMessage("up or down must be 1ms or more");
         assertThatThrownBy(() -> new RequestTrouble(
                         Selector.all(), "", "a,", 0, new RequestTrouble.Happening.Delay(Duration.ofMillis(5))))
-                .hasMessageStartingWith("key=a, ends with a comma");
+                .hasMessageStartingWith("key=a, must not end with a comma");
         assertThatThrownBy(() -> new FaultSpec.Partition(
                         Selector.nodes(0), Selector.rest(), EnumSet.noneOf(Plane.class), false, CutMode.HOLD))
                 .hasMessage("planes=[] must not be empty");
