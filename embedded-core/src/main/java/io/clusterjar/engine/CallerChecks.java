@@ -68,7 +68,7 @@ final class CallerChecks implements Check {
                     case MULTI, EXEC, DISCARD, WATCH, ASKING, SUBSCRIBING -> true;
                     default -> request.command().has(CommandFlag.STREAMS);
                 };
-        return forMore ? Refusal.of("ERR '" + request.command().name() + "' requires a client connection") : null;
+        return forMore ? Refusal.of("ERR '" + request.command().name() + "' requires a persistent connection") : null;
     }
 
     private @Nullable Refusal guarded(Request request) {
