@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Yours has spring-boot-starter-parent here, and needs no versions below. -->
+  <!-- In your project, use spring-boot-starter-parent and omit the versions below. -->
   <parent>
     <groupId>io.clusterjar</groupId>
     <artifactId>clusterjar-parent</artifactId>
@@ -21,7 +21,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- As Spring Boot has them. -->
+    <!-- The versions that Spring Boot manages. -->
     <junit.version>6.0.3</junit.version>
     <netty.version>4.2.17.Final</netty.version>
     <slf4j.version>2.0.18</slf4j.version>
@@ -53,7 +53,7 @@
       <version>${spring-boot.version}</version>
       <scope>test</scope>
       <exclusions>
-        <!-- Nothing is mocked here, and by attaching itself to the JVM it makes that warn. -->
+        <!-- Unused, and its self-attaching agent causes a JVM warning. -->
         <exclusion>
           <groupId>org.mockito</groupId>
           <artifactId>*</artifactId>
@@ -73,7 +73,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- An application that starts and is gone soon does not pay for the second compiler's work. -->
+          <!-- Short test runs are faster without the C2 compiler. -->
           <argLine>@{measured} -ea -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
         </configuration>
       </plugin>
@@ -99,7 +99,7 @@
             <artifactId>kotlin-maven-plugin</artifactId>
             <version>${kotlin.version}</version>
             <executions>
-              <!-- After the tests in Java, on which it stands. -->
+              <!-- Compiled after the Java tests, which it depends on. -->
               <execution>
                 <id>kotlin-tests</id>
                 <phase>process-test-classes</phase>
@@ -132,7 +132,7 @@
                     <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
                     <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>
                     <classpathDependencyExclude>org.springframework.data:*</classpathDependencyExclude>
-                    <!-- The older Spring brings its own, and complains of this one. -->
+                    <!-- The older Spring has its own implementation and warns about this one. -->
                     <classpathDependencyExclude>commons-logging:commons-logging</classpathDependencyExclude>
                     <classpathDependencyExclude>org.apache.tomcat.embed:*</classpathDependencyExclude>
                     <classpathDependencyExclude>tools.jackson.core:*</classpathDependencyExclude>

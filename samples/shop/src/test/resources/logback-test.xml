@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Clients complain of the nodes that tests crash; what matters is asserted. -->
+<!-- Suppresses the expected client warnings about crashed nodes. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <root level="OFF"/>

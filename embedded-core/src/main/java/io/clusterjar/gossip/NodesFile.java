@@ -125,7 +125,7 @@ public final class NodesFile {
             return;
         }
         if (fields.length < MIN_FIELDS) {
-            throw wrong("a node needs " + MIN_FIELDS + " fields, there are " + fields.length);
+            throw wrong("expected at least " + MIN_FIELDS + " fields, found " + fields.length);
         }
         KnownNode node = nodeOf(fields[0]);
         readAddress(node, fields[1]);
@@ -137,7 +137,7 @@ public final class NodesFile {
         if (!fields[3].startsWith("-")) {
             KnownNode master = nodeOf(fields[3]);
             if (!node.isReplica()) {
-                throw wrong("a master has a master");
+                throw wrong("a node flagged master also has a master ID");
             }
             master.addReplica(node);
         }
@@ -165,7 +165,7 @@ public final class NodesFile {
 
     private KnownNode nodeOf(String id) {
         if (!Ids.valid(id)) {
-            throw wrong("no node id: " + id);
+            throw wrong("invalid node ID: " + id);
         }
         KnownNode node = state.lookup(id);
         return node == null ? state.create(id, "", 0, nowMs) : node;
@@ -178,7 +178,7 @@ public final class NodesFile {
         String client = busAt < 0 ? address : address.substring(0, busAt);
         int colon = client.lastIndexOf(':');
         if (colon < 0) {
-            throw wrong("no address: " + field);
+            throw wrong("invalid address: " + field);
         }
         node.ip(client.substring(0, colon));
         int port = port(client.substring(colon + 1));
@@ -212,7 +212,7 @@ public final class NodesFile {
         switch (name) {
             case "shard-id" -> {
                 if (!Ids.valid(value)) {
-                    throw wrong("no shard id: " + value);
+                    throw wrong("invalid shard ID: " + value);
                 }
                 node.shardId(value);
                 return true;
@@ -254,7 +254,7 @@ public final class NodesFile {
                 arrow = field.indexOf("-<-");
             }
             if (arrow < 0 || !field.endsWith("]")) {
-                throw wrong("no open slot: " + field);
+                throw wrong("invalid migrating or importing slot: " + field);
             }
             int slot = slot(field.substring(1, arrow));
             KnownNode other = nodeOf(field.substring(arrow + 3, field.length() - 1));
@@ -274,7 +274,7 @@ public final class NodesFile {
     private int slot(String text) {
         long slot = number(text);
         if (slot < 0 || slot >= Slots.COUNT) {
-            throw wrong("no slot: " + text);
+            throw wrong("invalid slot: " + text);
         }
         return (int) slot;
     }
@@ -282,7 +282,7 @@ public final class NodesFile {
     private int port(String text) {
         long port = number(text);
         if (port < 0 || port > 65535) {
-            throw wrong("no port: " + text);
+            throw wrong("invalid port: " + text);
         }
         return (int) port;
     }
@@ -291,7 +291,7 @@ public final class NodesFile {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw wrong("no number: " + text);
+            throw wrong("invalid number: " + text);
         }
     }
 

@@ -79,7 +79,7 @@ public final class AsciiTimeline {
      */
     public static String of(Recording recording, int width) {
         if (width < MIN_WIDTH) {
-            throw new IllegalArgumentException("width=" + width + " is less than " + MIN_WIDTH);
+            throw new IllegalArgumentException("width=" + width + " must be at least " + MIN_WIDTH);
         }
         AsciiTimeline timeline = new AsciiTimeline(recording, width);
         recording.events().forEach(timeline::event);
@@ -232,7 +232,7 @@ public final class AsciiTimeline {
     private String text() {
         StringBuilder out = new StringBuilder();
         String seed = recording.seed() == null ? "" : ", seed " + recording.seed();
-        line(out, "timeline of " + recording.name() + seed + ", " + time(recording.endedNs()) + " long");
+        line(out, "timeline of " + recording.name() + seed + ", duration " + time(recording.endedNs()));
         if (states.size() <= MAX_COLUMNS) {
             header(out);
         }
@@ -275,16 +275,16 @@ public final class AsciiTimeline {
         if (row.others.size() > 1) {
             words = switch (row.first.kind()) {
                 case LINK_UP -> row.first.a() == 1 ? "full sync from their masters" : "in sync with their masters";
-                case LINK_DOWN -> "lose their masters";
+                case LINK_DOWN -> "lose the links to their masters";
                 case SUSPECTED -> "suspects " + names(row.others);
-                case RECOVERED -> "sees " + names(row.others) + " again";
+                case RECOVERED -> "marks " + names(row.others) + " as reachable";
                 default -> words;
             };
         }
         if (row.first.kind() == EventKind.STARTED && row.lanes.size() > 1) {
             words = "started";
         }
-        String again = row.again > 0 ? ", and " + row.again + " times more" : "";
+        String again = row.again > 0 ? ", and " + row.again + " more" : "";
         return (row.lanes.isEmpty() ? words : names(row.lanes) + ": " + words) + again;
     }
 

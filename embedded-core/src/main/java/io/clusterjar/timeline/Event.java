@@ -31,7 +31,7 @@ public record Event(
             case 0 -> a;
             case 1 -> b;
             case 2 -> c;
-            default -> throw new IllegalArgumentException("index=" + index + " is not within 0 to 2");
+            default -> throw new IllegalArgumentException("index=" + index + " must be from 0 to 2");
         };
     }
 

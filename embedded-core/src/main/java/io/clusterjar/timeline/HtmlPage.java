@@ -60,7 +60,7 @@ public final class HtmlPage {
     private static String resource(String name) {
         try (InputStream in = HtmlPage.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException("the resource " + name + " is not beside " + HtmlPage.class.getName());
+                throw new IllegalStateException("Missing classpath resource io/clusterjar/timeline/" + name);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -57,46 +57,46 @@ final class Sentence {
 
     /** What happened; other nodes by their names, those of another world by their addresses. */
     static String words(Event event) {
-        String other = event.other() == null ? "nobody" : event.other().name();
+        String other = event.other() == null ? "an unknown node" : event.other().name();
         return switch (event.kind()) {
             case STARTED -> "started on " + event.text();
             case STOPPED -> "stopped";
             case CRASHED -> "crashed";
-            case FAILED -> "failed and is stopped: " + event.text();
+            case FAILED -> "stopped after an error: " + event.text();
             case PAUSED -> event.text().isEmpty() ? "paused" : event.text();
             case RESUMED -> event.text().isEmpty() ? "resumed" : event.text();
             case ROLE -> event.a() == 1 ? "is a master, epoch " + event.b() : "is a replica of " + other;
             case SLOTS ->
                 event.text().isEmpty() ? "owns no slots" : "owns slots " + event.text() + ", epoch " + event.b();
-            case EPOCH -> "epoch " + event.a() + " of " + event.b();
-            case SLOTS_SEEN -> event.a() + " slots are " + other + "'s, epoch " + event.b();
+            case EPOCH -> "configEpoch " + event.a() + ", currentEpoch " + event.b();
+            case SLOTS_SEEN -> "learns that " + other + " owns " + event.a() + " slots, epoch " + event.b();
             case REPLICA_OF -> "becomes a replica of " + other;
             case SUSPECTED -> "suspects " + other;
-            case FAIL -> "marks " + other + " as failed" + (event.a() == 1 ? ", a majority agrees" : ", as told");
-            case RECOVERED -> "sees " + other + " again";
+            case FAIL -> "marks " + other + " as FAIL" + (event.a() == 1 ? " (quorum reached)" : " (FAIL message)");
+            case RECOVERED -> "marks " + other + " as reachable";
             case STATE -> "cluster_state:" + (event.a() == 1 ? "ok" : "fail");
             case ELECTION_SCHEDULED ->
-                "will stand for election in " + event.a() + " ms, rank " + event.b() + ", offset " + event.c();
+                "schedules an election in " + event.a() + "ms, rank " + event.b() + ", offset " + event.c();
             case ELECTION_ASKED ->
-                "asks for votes, epoch " + event.a() + ", rank " + event.b() + ", offset " + event.c();
-            case ELECTION_BARRED -> "stands for no election: " + event.text();
+                "requests votes, epoch " + event.a() + ", rank " + event.b() + ", offset " + event.c();
+            case ELECTION_BARRED -> "cannot start an election: " + event.text();
             case VOTE_GRANTED -> "votes for " + other + ", epoch " + event.a();
-            case VOTE_REFUSED -> "does not vote for " + other + ", epoch " + event.a() + ": " + event.text();
+            case VOTE_REFUSED -> "denies its vote to " + other + ", epoch " + event.a() + ": " + event.text();
             case ELECTED -> "is elected master, epoch " + event.a() + ", " + event.b() + " votes";
             case MANUAL_FAILOVER -> "manual failover: " + event.text();
             case LINK_UP -> (event.a() == 1 ? "full sync from " : "in sync with ") + other + " at offset " + event.b();
-            case LINK_DOWN -> "loses its master " + other + " at offset " + event.a();
+            case LINK_DOWN -> "loses the link to its master " + other + " at offset " + event.a();
             case FAULT_BEGUN -> "fault " + event.a() + " begins: " + event.text();
-            case FAULT_ENDED -> "fault " + event.a() + " ends, stopped " + event.b() + ": " + event.text();
+            case FAULT_ENDED -> "fault " + event.a() + " ends, " + event.b() + " packets blocked: " + event.text();
             case MESSAGE -> event.text() + " to " + other;
-            case DROP -> event.text() + " to " + other + " stopped by fault " + event.a() + count(event.b());
+            case DROP -> event.text() + " to " + other + " blocked by fault " + event.a() + count(event.b());
             case OPERATION ->
-                event.text() + " (" + (event.atNs() - event.a()) / NANOS_PER_MILLI + " ms" + outcome(event.b()) + ")";
-            case REQUEST -> "asks " + other + ": " + event.text();
+                event.text() + " (" + (event.atNs() - event.a()) / NANOS_PER_MILLI + "ms" + outcome(event.b()) + ")";
+            case REQUEST -> "request to " + other + ": " + event.text();
             case NOTE, DEPLOYMENT, SENTINEL -> event.text();
-            case CLOCK_SKEWED -> "clock skewed by " + event.a() + " ms";
+            case CLOCK_SKEWED -> "clock skewed by " + event.a() + "ms";
             case CLOCK_DRIFTS -> "clock runs at rate " + event.text();
-            case CLOCK_ADVANCED -> "time advanced by " + event.a() + " ms";
+            case CLOCK_ADVANCED -> "time advanced by " + event.a() + "ms";
             case VIOLATION -> "VIOLATION: " + event.text();
         };
     }

@@ -81,7 +81,7 @@ class Picture {
         g.strokeStyle = c.muted; g.lineWidth = 1; g.beginPath(); const n = Math.max(2, Math.floor((x1 - x0) / 6) * 2);
         for (let i = 0; i <= n; i++) g.lineTo(x0 + (x1 - x0) * i / n, 15.5 + (i % 2 ? -2.5 : 2.5)); g.stroke();
         if (x1 - x0 > 13) { g.fillStyle = c.muted; g.textAlign = 'center'; g.font = '9px system-ui, sans-serif'; g.fillText(x1 - x0 > 40 ? span(b - a) : brief(b - a), (x0 + x1) / 2, 7); }
-        this.hits.push({x: x0, y: 0, w: x1 - x0, h: AXIS, text: span(b - a) + ' in which nothing happens, squeezed', t: a});
+        this.hits.push({x: x0, y: 0, w: x1 - x0, h: AXIS, text: span(b - a) + ' idle (compressed)', t: a});
       }
     }
   }
@@ -110,7 +110,7 @@ class Picture {
       g.globalAlpha = dim; g.fillStyle = hsl(f.hue, 78, c.dark ? 60 : 50, c.dark ? .26 : .2); g.fillRect(x0, y, x1 - x0, hgt - 4);
       g.fillStyle = col; g.fillRect(x0, y, 3, hgt - 4); if (!f.open) g.fillRect(x1 - 1.5, y, 1.5, hgt - 4);
       const l = Math.max(x0, 0) + 8, room = Math.min(x1, this.w) - l - 4;
-      if (room > 24) { g.save(); g.beginPath(); g.rect(l, y, room, hgt); g.clip(); g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(f.fault + '  ' + f.label + (f.stopped ? '  ·  stopped ' + f.stopped : ''), l, y + (hgt - 4) / 2 + .5); g.restore(); }
+      if (room > 24) { g.save(); g.beginPath(); g.rect(l, y, room, hgt); g.clip(); g.fillStyle = c.text; g.textAlign = 'left'; g.fillText(f.fault + '  ' + f.label + (f.stopped ? '  ·  ' + f.stopped + ' packets blocked' : ''), l, y + (hgt - 4) / 2 + .5); g.restore(); }
       g.globalAlpha = 1;
       this.hits.push({x: x0, y, w: x1 - x0, h: hgt - 4, fault: f, t: f.t});
     }

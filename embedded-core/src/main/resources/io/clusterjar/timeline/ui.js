@@ -45,11 +45,11 @@ function layout() {
 function headers() {
   const c = palette(), inner = $('inner'); inner.textContent = ''; inner.style.height = ui.height + 'px'; $('corner').style.height = ui.top + 'px'; $('corner').textContent = '';
   const say = (y, text) => { const s = document.createElement('span'); s.style.top = y + 'px'; s.textContent = text; $('corner').append(s); };
-  say(18, 'cluster time'); if (model.faults.length) say(AXIS + 2, 'faults'); if (model.hasSlots) { say(ui.stripTop, 'owners of slots 0'); say(ui.stripTop + STRIP - 24, '… 16383'); }
+  say(18, 'cluster time'); if (model.faults.length) say(AXIS + 2, 'faults'); if (model.hasSlots) { say(ui.stripTop, 'slot owners: 0'); say(ui.stripTop + STRIP - 24, '… 16383'); }
   for (const r of ui.rows) {
     const d = document.createElement('div'); d.style.top = r.y + 'px'; d.style.height = r.h + 'px';
     if (r.type === 'group') {
-      d.className = 'group'; d.dataset.shard = r.shard.index + 1; d.textContent = (r.closed ? '▸ ' : '▾ ') + 'shard ' + (r.shard.index + 1) + (r.closed ? ' · ' + r.lanes.length + (r.shard.quiet ? ' quiet' : '') + ' nodes' : '');
+      d.className = 'group'; d.dataset.shard = r.shard.index + 1; d.textContent = (r.closed ? '▸ ' : '▾ ') + 'shard ' + (r.shard.index + 1) + (r.closed ? ' · ' + r.lanes.length + (r.shard.quiet ? ' idle' : '') + ' nodes' : '');
       d.onclick = () => { ui.closed.has(r.shard) ? ui.closed.delete(r.shard) : ui.closed.add(r.shard); layout(); paint(); };
     } else {
       const l = r.lane; d.className = 'lane' + (l.follower ? ' replica' : '') + (r.h < 22 ? ' tight' : ''); d.dataset.lane = l.name; d.dataset.type = l.type; d.title = [l.name, l.address, l.id].filter(Boolean).join('\n');
@@ -93,7 +93,7 @@ function toViolation() {
   const v = model.violations[0]; if (!v) return;
   ui.past = causalPast(model, v); const [a, b] = pastWindow(model, v); setTimes(a, b, .06); pressed();
 }
-function pressed() { $('quiet').hidden = !ui.grouped; $('quiet').setAttribute('aria-pressed', !!ui.quiet); $('idle').setAttribute('aria-pressed', ui.squeeze); $('panel').setAttribute('aria-pressed', !document.body.classList.contains('noside')); $('violation').hidden = !model.violations.length; $('violation').textContent = ui.past ? 'causal past' : 'violation'; }
+function pressed() { $('quiet').hidden = !ui.grouped; $('quiet').setAttribute('aria-pressed', !!ui.quiet); $('idle').setAttribute('aria-pressed', ui.squeeze); $('panel').setAttribute('aria-pressed', !document.body.classList.contains('noside')); $('violation').hidden = !model.violations.length; $('violation').textContent = ui.past ? 'possible causes' : 'violation'; }
 function theme(name) { document.documentElement.dataset.theme = name; headers(); overviewImage = null; paint(); }
 
 // ---- overview
@@ -135,7 +135,7 @@ function crowd(run) {
   const li = document.createElement('li'), a = run[0], z = run[run.length - 1], lanes = [...new Set(run.map(e => e.lane))], who = lanes.length > 3 ? lanes.length + ' lanes' : lanes.join(', ');
   li.style.setProperty('--dot', palette()[DOTS[a.group]] || ''); li.dataset.kind = a.kind; li.dataset.count = run.length; const t = document.createElement('time'), s = document.createElement('small'); t.textContent = clock(a.t);
   const part = (o, text) => { const k = run.filter(e => e.outcome === o).length; return k ? [k + text] : []; };
-  li.append(t, a.kind === 'drop' ? run.length + ' drops by fault ' + a.fault : run.length + ' operations: ' + [...part(0, ' done'), ...part(1, ' refused'), ...part(2, ' of unknown outcome')].join(', ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
+  li.append(t, a.kind === 'drop' ? run.length + ' drops by fault ' + a.fault : run.length + ' operations: ' + [...part(0, ' succeeded'), ...part(1, ' refused'), ...part(2, ' with unknown outcome')].join(', ')); s.textContent = who + ', until ' + clock(z.t); li.append(s); li.onclick = () => { setTimes(a.from, z.t, .1); flash(li); }; return li;
 }
 
 function list() {
@@ -147,7 +147,7 @@ function list() {
     const key = ui.query ? null : crowdOf(e); if (run.length && (key === null || crowdOf(run[0]) !== key)) flush();
     if (key === null) out.push(item(e)); else run.push(e);
   }
-  flush(); if (out.length > MOST) { const li = document.createElement('li'); li.textContent = '… and more: zoom in, or filter'; out.push(li); }
+  flush(); if (out.length > MOST) { const li = document.createElement('li'); li.textContent = '… zoom in or filter to see more'; out.push(li); }
   $('events').replaceChildren(...out); $('eventCount').textContent = n;
 }
 
@@ -156,18 +156,18 @@ function listFaults() {
   $('faults').replaceChildren(...model.faults.map(f => {
     const li = document.createElement('li'); li.className = 'fault'; li.dataset.fault = f.fault; li.style.setProperty('--dot', hsl(f.hue, 78, 55));
     const b = document.createElement('b'); b.textContent = f.fault + '  ' + f.label; const s = document.createElement('small');
-    s.textContent = clock(f.t) + ' to ' + (f.open ? 'the end' : clock(f.t1)) + ' (' + span(f.t1 - f.t) + '), stopped ' + f.stopped; li.append(b, s); li.title = stoppedText(f);
+    s.textContent = clock(f.t) + ' to ' + (f.open ? 'the end' : clock(f.t1)) + ' (' + span(f.t1 - f.t) + '), ' + f.stopped + ' packets blocked'; li.append(b, s); li.title = stoppedText(f);
     li.onclick = () => { setTimes(f.t, f.t1, .1); flash(li); }; return li;
   }));
 }
-const stoppedText = f => f.what + (f.links.length ? '\nstopped:\n' + [...f.links].sort((a, b) => b.stopped - a.stopped).slice(0, 14).map(l => '  ' + l.from + ' → ' + l.to + ' ' + l.plane + ': ' + l.stopped).join('\n') : '');
+const stoppedText = f => f.what + (f.links.length ? '\npackets blocked:\n' + [...f.links].sort((a, b) => b.stopped - a.stopped).slice(0, 14).map(l => '  ' + l.from + ' → ' + l.to + ' ' + l.plane + ': ' + l.stopped).join('\n') : '');
 
 function filters() {
   const nav = $('filters'), counts = new Map(); for (const e of model.events) counts.set(e.group, (counts.get(e.group) || 0) + 1);
   const add = (key, label, n, dot) => { const b = document.createElement('button'); b.dataset.filter = key; b.append(label); if (n !== null) { const i = document.createElement('i'); i.textContent = n; b.append(i); } b.style.setProperty('--dot', `var(--${dot})`); if (dot === 'violet') b.style.setProperty('--dot', palette().violet); if (dot === 'blue') b.style.setProperty('--dot', palette().blue);
     b.setAttribute('aria-pressed', !ui.hidden.has(key)); b.onclick = ev => { if (ev.altKey || ev.shiftKey) { const all = [...nav.querySelectorAll('button')].map(o => o.dataset.filter).filter(k => !PLANES.includes(k)), only = all.every(k => k === key || ui.hidden.has(k)); all.forEach(k => only || k === key ? ui.hidden.delete(k) : ui.hidden.add(k)); } else ui.hidden.has(key) ? ui.hidden.delete(key) : ui.hidden.add(key); filters(); paint(); }; nav.append(b); };
   nav.textContent = '';
-  for (const g of Object.keys(DOTS)) if (counts.get(g)) add(g, {message: 'bus messages', drop: 'drops', life: 'starts & ends', client: 'clients', suspicion: 'PFAIL & FAIL', state: 'cluster_state'}[g] || g, counts.get(g), DOTS[g]);
+  for (const g of Object.keys(DOTS)) if (counts.get(g)) add(g, {message: 'bus messages', drop: 'drops', life: 'starts & stops', client: 'clients', suspicion: 'PFAIL & FAIL', state: 'cluster_state'}[g] || g, counts.get(g), DOTS[g]);
   nav.append(document.createElement('hr')); const label = document.createElement('span'); label.textContent = 'planes'; nav.append(label); const planes = new Set(model.links.map(planeOf)); for (const p of PLANES) if (planes.has(p)) add(p, p, null, 'muted');
 }
 
@@ -185,7 +185,7 @@ function tip(h, x, y) {
   t.textContent = ''; const add = n => { const d = document.createElement('div'); d.append(n); t.append(d); };
   if (h.ev) { h.ev.slice(0, 12).forEach(e => add(line(e))); if (h.ev.length > 12) add('… and ' + (h.ev.length - 12) + ' more'); }
   else if (h.fault) stoppedText(h.fault).split('\n').forEach((l, i) => add(i ? l : 'fault ' + h.fault.fault + ': ' + l + ', ' + span(h.fault.t1 - h.fault.t)));
-  else if (h.slots) { const [a, b, n, k] = h.slots; add('slots ' + a + '–' + b + ': ' + (k === 0 ? 'nobody' : k === 1 ? n : h.lanes.join(' and ') + ' at once')); add(clock(h.t) + ' to ' + clock(h.t1)); }
+  else if (h.slots) { const [a, b, n, k] = h.slots; add('slots ' + a + '–' + b + ': ' + (k === 0 ? 'no owner' : k === 1 ? n : h.lanes.join(' and ') + ' both claim them')); add(clock(h.t) + ' to ' + clock(h.t1)); }
   else if (h.bar) { add(h.lane.name + ': ' + (h.bar.life === 'up' ? '' : h.bar.life + ', ') + (h.bar.role || 'no role yet') + (h.bar.follows ? ' of ' + h.bar.follows : '') + ', epoch ' + h.bar.epoch); add(clock(h.bar.t0) + ' to ' + clock(h.bar.t1) + ' (' + span(h.bar.t1 - h.bar.t0) + ')'); }
   else add(h.text);
   t.hidden = false; const w = t.offsetWidth, hh = t.offsetHeight; t.style.left = Math.max(4, x + 14 + w > picture.w ? x - w - 12 : x + 14) + 'px'; t.style.top = Math.max(4, y + 14 + hh > picture.h ? y - hh - 10 : y + 14) + 'px';
@@ -230,18 +230,18 @@ function legend() {
   const pic = f => { const cv = document.createElement('canvas'); cv.width = 128; cv.height = 36; const p = new Picture(model, cv); p.c = c; p.ui = ui; p.w = 64; p.h = 18; p.g.scale(2, 2); p.g.textBaseline = 'middle'; f(p, p.g); return cv; };
   const bar = (b, hatch) => pic((p, g) => { g.fillStyle = barColor(model, c, b); if (b.life !== 'down') g.fillRect(2, 3, 60, 12); if (hatch) p.hatch(2, 3, 60, 12, b.life === 'down' ? c.muted : c.warn, 6, b.life === 'paused'); });
   const badge = kind => pic(p => { p.badge({x: 32, ev: [{kind, i: -1}], top: {kind, ok: 0}}, 9, 7); }), e0 = model.epochs[0] || 0; const past = ui.past, query = ui.query; ui.past = null; ui.query = '';
-  h3('Lanes'); grid([[bar({life: 'up', role: 'master', epoch: e0}), say('master; the shade tells the epoch'), bar({life: 'up', role: 'replica', epoch: e0}), say('replica')], [bar({life: 'down'}, true), say('down'), bar({life: 'paused', role: 'master', epoch: e0}, true), say('paused')],
+  h3('Lanes'); grid([[bar({life: 'up', role: 'master', epoch: e0}), say('master; the shade indicates the epoch'), bar({life: 'up', role: 'replica', epoch: e0}), say('replica')], [bar({life: 'down'}, true), say('down'), bar({life: 'paused', role: 'master', epoch: e0}, true), say('paused')],
     [pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 9, 60, 3); }), say('below a lane: cluster_state:fail'), pic((p, g) => { g.fillStyle = c.warn; for (let x = 2; x < 60; x += 6) g.fillRect(x, 7, 3, 3); }), say('above a lane: link to master down')]]);
-  h3('Marks'); grid([['elected', 'elected master', 'election-asked', 'asks for votes'], ['vote-granted', 'votes', 'vote-refused', 'does not vote'], ['suspected', 'suspects (PFAIL)', 'fail', 'marks as FAIL'], ['state', 'cluster_state changed', 'crashed', 'crashed'], ['role', 'role changed', 'violation', 'violation']].map(r => [badge(r[0]), say(r[1]), badge(r[2]), say(r[3])]));
-  h3('Between lanes'); grid([[pic((p, g) => { g.strokeStyle = c.violet; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('votes asked for and given'), pic((p, g) => { g.strokeStyle = c.bad; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('FAIL is told; blue: UPDATE')],
-    [pic((p, g) => { g.strokeStyle = hsl(12, 80, 50); g.lineWidth = 1.3; g.beginPath(); g.moveTo(4, 9); g.lineTo(36, 9); g.stroke(); g.lineWidth = 2; g.beginPath(); g.moveTo(33, 6); g.lineTo(39, 12); g.moveTo(39, 6); g.lineTo(33, 12); g.stroke(); }), say('stopped by the fault of that colour; dashed: replication, dotted: client'), pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 3, 60, 12); }), say('slots with two owners')]]);
-  h3('Keys'); grid([['wheel, + −', 'zoom'], ['drag, ← →', 'pan; shift + wheel too'], ['↑ ↓, wheel on names', 'scroll lanes'], ['N P', 'next, previous event of note'], ['V', 'causal past of the violation'], ['C', 'squeeze idle time'], ['F', 'everything'], ['/', 'search; Enter steps'], ['E', 'list'], ['Q', 'close quiet shards'], ['T', 'light, dark'], ['?', 'this']].reduce((a, r, i) => { const cells = [key(r[0]), say(r[1])]; i % 2 ? a[a.length - 1].push(...cells) : a.push(cells); return a; }, []));
+  h3('Marks'); grid([['elected', 'elected master', 'election-asked', 'requests votes'], ['vote-granted', 'votes', 'vote-refused', 'denies a vote'], ['suspected', 'suspects (PFAIL)', 'fail', 'marks as FAIL'], ['state', 'cluster_state changed', 'crashed', 'crashed'], ['role', 'role changed', 'violation', 'violation']].map(r => [badge(r[0]), say(r[1]), badge(r[2]), say(r[3])]));
+  h3('Between lanes'); grid([[pic((p, g) => { g.strokeStyle = c.violet; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('vote requests and votes'), pic((p, g) => { g.strokeStyle = c.bad; g.lineWidth = 1.4; g.beginPath(); g.moveTo(4, 9); g.lineTo(58, 9); g.stroke(); }), say('FAIL message; blue: UPDATE message')],
+    [pic((p, g) => { g.strokeStyle = hsl(12, 80, 50); g.lineWidth = 1.3; g.beginPath(); g.moveTo(4, 9); g.lineTo(36, 9); g.stroke(); g.lineWidth = 2; g.beginPath(); g.moveTo(33, 6); g.lineTo(39, 12); g.moveTo(39, 6); g.lineTo(33, 12); g.stroke(); }), say('blocked by the fault of that colour; dashed: replication, dotted: client'), pic((p, g) => { g.fillStyle = c.bad; g.fillRect(2, 3, 60, 12); }), say('slots with two owners')]]);
+  h3('Keys'); grid([['wheel, + −', 'zoom'], ['drag, ← →', 'pan (also shift + wheel)'], ['↑ ↓, wheel on names', 'scroll lanes'], ['N P', 'next, previous major event'], ['V', 'events that led to the violation'], ['C', 'compress idle periods'], ['F', 'show everything'], ['/', 'search; Enter goes to the next match'], ['E', 'event list'], ['Q', 'collapse idle shards'], ['T', 'light or dark theme'], ['?', 'this help']].reduce((a, r, i) => { const cells = [key(r[0]), say(r[1])]; i % 2 ? a[a.length - 1].push(...cells) : a.push(cells); return a; }, []));
   ui.past = past; ui.query = query; const ok = document.createElement('button'); ok.textContent = 'close'; ok.style.marginTop = '16px'; ok.onclick = () => d.close(); d.append(ok); d.showModal();
 }
 
 function brand() {
   const h = model.head; $('name').textContent = h.name; document.title = h.name + (h.seed ? ' · seed ' + h.seed : '') + ' · timeline';
-  $('facts').textContent = [model.lanes.filter(l => l.type === 'node').length + ' nodes', span(model.end), h.seed ? 'seed ' + h.seed : '', model.events.length + ' events' + (h.forgotten ? ' (' + h.forgotten + ' earlier ones forgotten)' : ''), 'from ' + new Date(h.startedMs || 0).toISOString().replace('T', ' ').slice(0, 19) + ' UTC'].filter(Boolean).join('  ·  ');
+  $('facts').textContent = [model.lanes.filter(l => l.type === 'node').length + ' nodes', span(model.end), h.seed ? 'seed ' + h.seed : '', model.events.length + ' events' + (h.forgotten ? ' (' + h.forgotten + ' earlier events dropped)' : ''), 'from ' + new Date(h.startedMs || 0).toISOString().replace('T', ' ').slice(0, 19) + ' UTC'].filter(Boolean).join('  ·  ');
   const v = model.violations[0], box = $('violations'); if (v) { box.hidden = false; box.textContent = clock(v.t) + '  ' + (v.lane ? v.lane + ': ' : '') + v.violation.slice(0, 400); box.onclick = toViolation; }
 }
 

@@ -8,23 +8,21 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
-/** Real cluster clients, set up as an application would set them up, but less patient. */
+/** Jedis cluster clients with short timeouts. */
 final class ClusterClients {
-    /**
-     * How long a client waits for an answer, in real time. Cluster time runs fast here, so nobody needs to wait long.
-     */
+    /** Socket timeout in real time. It can be short because the samples advance cluster time themselves. */
     private static final int SOCKET_TIMEOUT_MS = 200;
 
     private static final Duration RETRIES = Duration.ofSeconds(1);
 
     private ClusterClients() {}
 
-    /** A client that gives up when the first attempt fails, so that the story shows each failure. */
+    /** Returns a client that never retries, so that the story shows every failure. */
     static RedisClusterClient impatient(List<String> addresses) {
         return client(addresses, 1, SOCKET_TIMEOUT_MS);
     }
 
-    /** A client that tries again and follows redirects, as applications want it. */
+    /** Returns a client that retries and follows redirects, as an application's client does. */
     static RedisClusterClient patient(List<String> addresses) {
         return client(addresses, 5, 10 * SOCKET_TIMEOUT_MS);
     }

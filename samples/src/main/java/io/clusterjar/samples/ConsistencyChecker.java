@@ -9,9 +9,9 @@ import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Increments many counters, and compares each value that it reads with what the client was told before. A counter that
- * is behind has lost writes that were acknowledged; one that is ahead has got writes that the client was told nothing
- * about. This is what the consistency checker of the Redis Cluster tutorial does.
+ * Increments counters and compares each value read with the last acknowledged value. A lower value means that
+ * acknowledged writes were lost. A higher value means that writes were applied without an acknowledgement. The Redis
+ * Cluster tutorial uses the same check.
  */
 final class ConsistencyChecker {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -28,12 +28,12 @@ final class ConsistencyChecker {
     private long notAcknowledged;
 
     /**
-     * What was found so far.
+     * The totals so far.
      *
-     * @param acknowledged increments that the client was told to have happened
-     * @param failed increments and reads that ended in an error or without an answer
-     * @param lost acknowledged increments that are gone
-     * @param notAcknowledged increments that happened though the client was not told so
+     * @param acknowledged increments that the server acknowledged
+     * @param failed increments and reads that failed or timed out
+     * @param lost acknowledged increments that are missing
+     * @param notAcknowledged increments that were applied but not acknowledged
      */
     record Findings(long acknowledged, long failed, long lost, long notAcknowledged) {
         static final Findings NONE = new Findings(0, 0, 0, 0);
@@ -48,10 +48,10 @@ final class ConsistencyChecker {
     }
 
     /**
-     * Counts with {@code client} on so many counters.
+     * Creates a checker.
      *
-     * @param prefix what the counters' keys begin with; no other checker may write to them
-     * @param counters 1 or more; their keys are spread over the slots
+     * @param prefix key prefix, unique to this checker
+     * @param counters number of counters, at least 1
      */
     ConsistencyChecker(UnifiedJedis client, String prefix, int counters) {
         this.client = client;
@@ -59,14 +59,14 @@ final class ConsistencyChecker {
         this.counters = counters;
     }
 
-    /** Reads and increments counters drawn by chance. */
+    /** Reads and increments one random counter per round. */
     void work(int rounds) {
         for (int i = 0; i < rounds; i++) {
             visit(prefix + ":" + random.nextInt(counters));
         }
     }
 
-    /** Reads every counter that was ever incremented once more, as soon as the cluster answers for it. */
+    /** Checks every counter again, retrying while the cluster is unavailable. */
     Findings settle() {
         expected.keySet().forEach(this::checkPatiently);
         return findings();
@@ -78,7 +78,7 @@ final class ConsistencyChecker {
             try {
                 check(key);
                 return;
-            } catch (JedisException e) { // its slot has no master at the moment, or the answer is late
+            } catch (JedisException e) { // the slot has no master yet, or the request timed out
                 if (System.nanoTime() - beganNs > PATIENCE.toNanos()) {
                     throw e;
                 }

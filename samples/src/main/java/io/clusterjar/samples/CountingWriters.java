@@ -5,20 +5,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import redis.clients.jedis.UnifiedJedis;
 
-/**
- * Threads that increment counters through one client until told to stop. Each has counters of its own, so it knows
- * every value.
- */
+/** Threads that increment counters through a shared client. Each thread checks its own counters. */
 final class CountingWriters {
     private final AtomicBoolean stopped = new AtomicBoolean();
     private final List<Writer> writers = new ArrayList<>();
 
-    /**
-     * Starts them.
-     *
-     * @param threads how many
-     * @param countersEach how many counters each has
-     */
+    /** Starts {@code threads} writers with {@code countersEach} counters each. */
     CountingWriters(UnifiedJedis client, int threads, int countersEach) {
         for (int i = 0; i < threads; i++) {
             Writer writer = new Writer(new ConsistencyChecker(client, "writer" + i, countersEach));
@@ -27,7 +19,7 @@ final class CountingWriters {
         }
     }
 
-    /** Ends all threads, reads every counter once more, and tells what all of them found. */
+    /** Stops the writers, checks every counter again, and returns the totals. */
     ConsistencyChecker.Findings stop() throws InterruptedException {
         stopped.set(true);
         ConsistencyChecker.Findings all = ConsistencyChecker.Findings.NONE;

@@ -17,10 +17,10 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * Takes events from a stream here to one at the centre, in order, and forgets them here when they are there.
+ * Forwards events in order from a local stream to a stream on the central server, then deletes them locally.
  *
- * <p>An event keeps its id, and a stream takes no id that is not greater than its last. So whoever sends a second time,
- * for the answer or the machine was lost, is told that the event is there already: nothing comes twice.
+ * <p>Each event keeps its ID, and XADD rejects an ID that is not greater than the stream's last ID. A retry after a
+ * lost reply or a crash therefore creates no duplicates.
  */
 final class Courier implements AutoCloseable {
     private static final String BATCH = "500";
@@ -35,7 +35,7 @@ final class Courier implements AutoCloseable {
     private final String target;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "courier");
-    /** Why the centre has refused events last; only the thread's own. */
+    /** The last logged error, used to suppress repeats. Accessed only by the courier thread. */
     private String told = "";
 
     Courier(LocalClient box, HostAndPort centre, String target) {
@@ -64,12 +64,12 @@ final class Courier implements AutoCloseable {
             if (!next().isEmpty()) {
                 deliver();
             }
-        } catch (RuntimeException e) { // somebody's script keeps the box busy, or there is something else in its place
-            refused("the box does not give its events", e);
+        } catch (RuntimeException e) { // for example BUSY from a script, or WRONGTYPE
+            refused("cannot read the local events", e);
         }
     }
 
-    /** Sends all there is, as long as the link holds. */
+    /** Sends batches until the local stream is empty or an error occurs. */
     private void deliver() {
         var config = DefaultJedisClientConfig.builder()
                 .connectionTimeoutMillis(TIMEOUT_MS)
@@ -82,19 +82,19 @@ final class Courier implements AutoCloseable {
                 told = "";
             }
         } catch (JedisDataException e) {
-            refused(centre + " does not take events", e);
+            refused(centre + " rejected the events", e);
         } catch (JedisException e) {
-            // the link is down: all that is not known to be there is sent again
+            refused("cannot reach " + centre, e);
         }
     }
 
-    /** In bytes: what others put into an event need not be text. */
+    /** Reads the next batch as bytes, because fields may be binary. */
     private List<?> next() {
         byte[][] words = SafeEncoder.encodeMany("XRANGE", EdgeBox.EVENTS, "-", "+", "COUNT", BATCH);
         return box.executeBytes(words) instanceof List<?> events ? events : List.of();
     }
 
-    /** All or none: an event that was refused when a later one was taken could never come any more. */
+    /** Sends a batch in one transaction. Once a later ID is accepted, a rejected event could never be resent. */
     private void send(Jedis jedis, List<?> events) {
         try (Transaction together = jedis.multi()) {
             for (Object event : events) {
@@ -111,12 +111,12 @@ final class Courier implements AutoCloseable {
         }
     }
 
-    /** Says once why events stay here though the link may be up. */
+    /** Logs a delivery failure unless it repeats the previous one. */
     private void refused(String what, RuntimeException refusal) {
         String reason = String.valueOf(refusal.getMessage());
         if (!reason.equals(told)) {
             told = reason;
-            LOG.log(Level.WARNING, what + ", which are kept and sent later: " + reason);
+            LOG.log(Level.WARNING, target + ": " + what + ", will retry: " + reason);
         }
     }
 
@@ -124,7 +124,7 @@ final class Courier implements AutoCloseable {
         return SafeEncoder.encode((byte[]) ((List<?>) event).get(0));
     }
 
-    /** The least id that is greater. */
+    /** Returns the next possible stream ID. */
     private static String after(String id) {
         int dash = id.indexOf('-');
         return id.substring(0, dash + 1) + (Long.parseUnsignedLong(id.substring(dash + 1)) + 1);

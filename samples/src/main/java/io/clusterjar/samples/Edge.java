@@ -1,31 +1,42 @@
 package io.clusterjar.samples;
 
+import io.clusterjar.DeploymentClosedException;
 import io.clusterjar.StartFailedException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.HostAndPort;
 
-/** Runs an {@link EdgeBox} for whoever is on this machine, until interrupted. */
+/** The {@code edge} command: runs an {@link EdgeBox} and reports the state of its replication link. */
 final class Edge {
+    private static final long POLL_MS = 200;
+
     private Edge() {}
 
     /**
-     * Follows {@code centre}, and serves what it has until {@code interrupted} is counted down or the JVM ends.
+     * Replicates from {@code centre} and serves local clients until {@code interrupted} is counted down or the JVM
+     * exits.
      *
-     * @param directory where everything is kept; its name is the name of the box
+     * @param directory the data directory; its last element is the name of the box
      */
     static void serve(Path directory, HostAndPort centre, PrintStream out, CountDownLatch interrupted) {
         String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
         try (EdgeBox box = start(directory, name, centre)) {
-            Thread closer = new Thread(box::close, "clusterjar-shutdown");
+            Thread closer = new Thread(() -> stop(box, out), "clusterjar-shutdown");
             Runtime.getRuntime().addShutdownHook(closer);
             out.printf(
                     """
-                    what %s has:           redis-cli -p %d get KEY
-                    something to tell it:  redis-cli -p %d xadd %s '*' FIELD VALUE
-                    and there it comes to: redis-cli -h %s -p %d xrange %s:%s - +
-                    Ctrl-C ends it, and so may anything else.
+                    EDGE. A local replica of %s serves reads, and a local stream queues events
+                    for that server. Both keep working while the link is down, and both survive kill -9.
+
+                    Read the replica:      redis-cli -p %d get KEY
+                    Queue an event:        redis-cli -p %d xadd %s '*' FIELD VALUE
+                    See delivered events:  redis-cli -h %s -p %d xrange %s:%s - +
+                    Press Ctrl-C to stop.
+
                     """,
                     centre,
                     box.copyPort(),
@@ -36,11 +47,60 @@ final class Edge {
                     EdgeBox.EVENTS,
                     name);
             out.flush();
-            interrupted.await();
-            Runtime.getRuntime().removeShutdownHook(closer);
+            if (watchLink(box, centre, out, interrupted)) {
+                Runtime.getRuntime().removeShutdownHook(closer);
+                printVerdict(box, out);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Prints each change of the link state. Returns false if the shutdown hook has closed the box. */
+    private static boolean watchLink(EdgeBox box, HostAndPort centre, PrintStream out, CountDownLatch interrupted)
+            throws InterruptedException {
+        String last = "";
+        try {
+            while (!interrupted.await(POLL_MS, TimeUnit.MILLISECONDS)) {
+                String state = linkState(box, last);
+                if (!state.equals(last)) {
+                    out.printf("%tT  Link to %s is %s%n", LocalTime.now(ZoneId.systemDefault()), centre, state);
+                    out.flush();
+                    last = state;
+                }
+            }
+            return true;
+        } catch (DeploymentClosedException e) {
+            return false;
+        }
+    }
+
+    private static String linkState(EdgeBox box, String last) {
+        try {
+            return box.isInSync()
+                    ? "up. The replica is in sync."
+                    : "down. Reads return the last replicated data, and events are queued.";
+        } catch (DeploymentClosedException e) {
+            throw e;
+        } catch (RuntimeException e) { // a client is running a long script, or has shut the replica down
+            return last;
+        }
+    }
+
+    private static void stop(EdgeBox box, PrintStream out) {
+        try (box) {
+            printVerdict(box, out);
+        }
+    }
+
+    private static void printVerdict(EdgeBox box, PrintStream out) {
+        long queued = box.waiting();
+        out.printf("%nVERDICT%n");
+        out.println(
+                queued == 0
+                        ? "  No events are waiting for delivery."
+                        : "  Events still queued on disk: " + queued + ". They will be sent after the next start.");
+        out.flush();
     }
 
     private static EdgeBox start(Path directory, String name, HostAndPort centre) {

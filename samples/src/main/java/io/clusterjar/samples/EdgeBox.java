@@ -11,17 +11,14 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.HostAndPort;
 
 /**
- * What an application on a small machine far away embeds: the data of a central Redis to read, whatever becomes of the
- * link, and a box for what it has to tell, which goes to the centre when the link is up.
+ * Local storage for an edge application: a replica of a central Redis server, and an outbox for events.
  *
- * <ul>
- *   <li>{@link #read}: a replica of the centre with the Chronicle store. Without the link it shows what it had last, and
- *       is the same after the machine was switched off.
- *   <li>{@link #tell}: returns when the event lasts on this machine's disk. Each event comes to the centre once and in
- *       order, in the stream {@code events:NAME}, under the id that it has here: see {@link Courier}.
- * </ul>
+ * <p>{@link #read} uses the replica. It returns the last replicated data while the link is down, also after a restart.
  *
- * <p>Any thread may call.
+ * <p>{@link #tell} appends to the outbox. {@link Courier} delivers each event once and in order, with its local ID, to
+ * the central stream {@code events:NAME}.
+ *
+ * <p>This class is thread-safe.
  */
 final class EdgeBox implements AutoCloseable {
     static final String EVENTS = "events";
@@ -31,9 +28,9 @@ final class EdgeBox implements AutoCloseable {
     private final Courier courier;
 
     /**
-     * Takes up what {@code directory} has, and follows {@code centre} from now on.
+     * Opens the data in {@code directory} and starts replicating from {@code centre}.
      *
-     * @param name of this box, which no other has
+     * @param name a name that is unique among all boxes
      */
     EdgeBox(Path directory, String name, HostAndPort centre) {
         copy = EmbeddedRedis.builder()
@@ -55,36 +52,36 @@ final class EdgeBox implements AutoCloseable {
         courier.start();
     }
 
-    /** What the centre had under {@code key} when the link was up last, or null. */
+    /** Returns the last replicated value of {@code key}, or null. */
     @Nullable
     String read(String key) {
         return (String) copy.initialMaster().execute("GET", key);
     }
 
-    /** Whether the link is up and the copy complete. */
+    /** Returns true if the replication link is up and the initial synchronisation has finished. */
     boolean isInSync() {
         return String.valueOf(copy.initialMaster().execute("INFO", "replication"))
                 .contains("master_link_status:up");
     }
 
-    /** Notes an event; its id. Should the machine lose its power now, it is sent all the same. */
+    /** Queues an event and returns its ID. The event is on disk when this method returns. */
     String tell(Map<String, String> event) {
         List<String> words = new ArrayList<>(List.of("XADD", EVENTS, "*"));
         event.forEach((field, value) -> words.addAll(List.of(field, value)));
         return Objects.toString(box.initialMaster().execute(words.toArray(String[]::new)));
     }
 
-    /** How many events are not at the centre yet. */
+    /** Returns the number of undelivered events. */
     long waiting() {
         return box.initialMaster().execute("XLEN", EVENTS) instanceof Long count ? count : 0;
     }
 
-    /** Where others on this machine find the copy. */
+    /** Returns the local port of the replica. */
     int copyPort() {
         return copy.port();
     }
 
-    /** Where others on this machine can add events. */
+    /** Returns the local port of the outbox. */
     int boxPort() {
         return box.port();
     }

@@ -9,8 +9,8 @@ import java.time.Duration;
 import redis.clients.jedis.RedisClusterClient;
 
 /**
- * A client counts while a master crashes. Redis replicates asynchronously: what the replica had is kept, what only the
- * master had is lost, though the client was told OK.
+ * Crashes a master while a client increments counters. Replication is asynchronous, so acknowledged writes that had not
+ * reached the replica are lost.
  */
 final class Failover {
     private static final int COUNTERS = 100;
@@ -22,51 +22,47 @@ final class Failover {
     private static final int MOST_STEPS_OF_OUTAGE = 600;
 
     /**
-     * How it ended.
+     * The result of one run.
      *
-     * @param findings what the checker found in the end
-     * @param outage cluster time from the crash until the replica was master
-     * @param elected whether the master's replica took its place
+     * @param findings the checker's final totals
+     * @param outage cluster time from the crash to the promotion
+     * @param elected whether the replica was promoted
      */
     record Outcome(ConsistencyChecker.Findings findings, Duration outage, boolean elected) {}
 
     private Failover() {}
 
-    /**
-     * Plays it with replication working, then with replication cut before the crash; whether both ended as Redis' rules
-     * say.
-     */
+    /** Runs with healthy replication, then with replication cut. Returns true if both results are as expected. */
     static boolean tell(PrintStream out) {
         out.println(
-                "FAILOVER. Three masters with a replica each, node timeout 15 s. A client increments 100 counters and");
-        out.println(
-                "compares every value that it reads with what it was told. Times are the cluster's, since the start.");
+                "FAILOVER. Shows which acknowledged writes survive when a master crashes.");
+        out.println("Three masters have one replica each, and the node timeout is 15s. A client increments 100");
+        out.println("counters and checks every value that it reads. Times are cluster time since the start.");
         out.println();
-        out.println("A master crashes:");
+        out.println("Run 1: replication is healthy.");
         Outcome replicated = play(false, out);
         out.println();
-        out.println("The same, but the master's replication was cut 2 s before:");
+        out.println("Run 2: the replication link is cut 2s before the crash.");
         Outcome cut = play(true, out);
         out.println();
         out.println("VERDICT");
-        out.println("  replicated           " + verdict(replicated));
-        out.println("  replication was cut  " + verdict(cut));
+        out.println("  replication healthy  " + verdict(replicated));
+        out.println("  replication cut      " + verdict(cut));
         boolean asExpected = replicated.elected()
                 && cut.elected()
                 && replicated.findings().lost() == 0
                 && cut.findings().lost() > 0;
         out.println(
                 asExpected
-                        ? "  The failover itself lost nothing. What the replica had not received was lost,"
-                                + " though acknowledged."
-                        : "  THIS IS NOT WHAT REDIS' RULES SAY.");
+                        ? "  A failover loses only the writes that had not reached the replica."
+                        : Story.UNEXPECTED);
         return asExpected;
     }
 
     private static String verdict(Outcome outcome) {
         ConsistencyChecker.Findings found = outcome.findings();
         return String.format(
-                "%d acknowledged, %d lost, %d not acknowledged but there, %d errors; new master after %s",
+                "%d acknowledged, %d lost, %d applied without a reply, %d errors; failover took %s",
                 found.acknowledged(),
                 found.lost(),
                 found.notAcknowledged(),
@@ -74,7 +70,7 @@ final class Failover {
                 Story.seconds(outcome.outage()));
     }
 
-    /** Plays it once. */
+    /** Runs the scenario once. */
     static Outcome play(boolean cutReplicationFirst, PrintStream out) {
         try (var cluster =
                         EmbeddedCluster.builder().masters(3).replicas(1).seed(1).start();
@@ -87,12 +83,12 @@ final class Failover {
 
             work(cluster, checker, STEPS_BEFORE);
             cluster.await().replicated();
-            tell(story, "All is well", checker);
+            tell(story, "Before the fault", checker);
             if (cutReplicationFirst) {
                 cluster.network().partition(master, replica, Cut.BLACKHOLE.on(Plane.REPLICATION));
                 story.say("Replication from %s to %s is cut.", master.name(), replica.name());
                 work(cluster, checker, STEPS_WITHOUT_REPLICATION);
-                tell(story, "The master goes on alone", checker);
+                tell(story, "Without replication", checker);
             }
             master.crash();
             story.say("%s crashes. Its slots have no master.", master.name());
@@ -102,16 +98,16 @@ final class Failover {
             }
             Duration outage = story.elapsed().minus(crashedAt);
             boolean elected = replica.isMaster();
-            story.say(elected ? "%s has been elected." : "%s HAS NOT BEEN ELECTED.", replica.name());
+            story.say(elected ? "%s is promoted to master." : "%s WAS NOT PROMOTED.", replica.name());
             work(cluster, checker, STEPS_AFTER);
-            tell(story, "The client goes on", checker);
+            tell(story, "After the failover", checker);
             cluster.network().heal();
             master.restart();
             cluster.await().fastForward().node(master).isReplicaOf(replica);
             cluster.await().fastForward().converged();
-            story.say("%s is back, and follows %s.", master.name(), replica.name());
+            story.say("%s restarts as a replica of %s.", master.name(), replica.name());
             Outcome outcome = new Outcome(checker.settle(), outage, elected);
-            tell(story, "All counters read once more", checker);
+            tell(story, "Final check", checker);
             return outcome;
         }
     }
@@ -126,7 +122,7 @@ final class Failover {
     private static void tell(Story story, String what, ConsistencyChecker checker) {
         ConsistencyChecker.Findings found = checker.findings();
         story.say(
-                "%s: %d increments acknowledged, %d errors, %d lost, %d not acknowledged.",
+                "%s: %d increments acknowledged, %d errors, %d lost, %d applied without a reply.",
                 what, found.acknowledged(), found.failed(), found.lost(), found.notAcknowledged());
     }
 }

@@ -3,11 +3,13 @@ package io.clusterjar.samples;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** What a client's exception says to a reader. */
+/** Summarises client exceptions. */
 final class Failures {
+    static final String NO_REPLY = "no reply";
+
     private Failures() {}
 
-    /** The server's own words if it answered; else that it did not. */
+    /** Returns the server's error reply, or "no reply" after a connection failure. */
     static String inOneLine(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof JedisDataException) {
@@ -16,7 +18,7 @@ final class Failures {
         }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof JedisConnectionException) {
-                return "no answer";
+                return NO_REPLY;
             }
         }
         for (Throwable suppressed : failure.getSuppressed()) {

@@ -12,28 +12,28 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
 /**
- * A cluster leaves this JVM, live: real servers join it, copy it, and take it over, while clients write. In the end
- * nothing of it is left here, and the clients have noticed nothing.
+ * Migrates an embedded cluster to real servers while clients write. The servers join the cluster, replicate the
+ * masters, and replace them through manual failovers.
  */
 final class Graduate {
-    /** Of {@code redis-server}, where no other binary is named. */
+    /** The binary to run unless the command line names another. */
     static final String DEFAULT_BINARY = "redis-server";
 
     private static final int MASTERS = 3;
     private static final int WRITERS = 4;
     private static final int COUNTERS_EACH = 500;
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
-    /** How long a server may take for one answer: far longer than it does, unless the machine is busy. */
+    /** Socket timeout, generous enough for a busy machine. */
     private static final int TIMEOUT_MS = 60_000;
-    /** A replica that has not taken over after five seconds has given up, and wants to be asked again. */
+    /** A manual failover times out after five seconds and must then be requested again. */
     private static final long FAILOVER_ENDS_NS = Duration.ofSeconds(6).toNanos();
 
     /**
-     * How it ended.
+     * The result of one run.
      *
-     * @param findings what the writers found in the end
-     * @param mastersOutside how many of the cluster's masters are real servers
-     * @param nodesKnown how many nodes the cluster has in the end
+     * @param findings the writers' final totals
+     * @param mastersOutside number of masters that are real servers
+     * @param nodesKnown final number of nodes in the cluster
      */
     record Outcome(ConsistencyChecker.Findings findings, int mastersOutside, int nodesKnown) {
         boolean asExpected() {
@@ -46,24 +46,25 @@ final class Graduate {
 
     private Graduate() {}
 
-    /** Plays it; whether it ended as it should. */
+    /** Runs the story. Returns true if the result is as expected. */
     static boolean tell(String binary, PrintStream out) {
         out.printf(
-                "GRADUATE. A cluster of %d masters moves from this JVM onto %s, while %d threads increment counters.%n%n",
+                "GRADUATE. Shows a live migration from an embedded cluster to real servers.%n"
+ + "%d masters move from this JVM to %s while %d threads increment counters.%n%n",
                 MASTERS, binary, WRITERS);
         Outcome outcome = play(binary, out);
         ConsistencyChecker.Findings found = outcome.findings();
         out.println();
         out.println("VERDICT");
         out.printf(
-                "  %d increments acknowledged, %d lost, %d not acknowledged but there, %d errors;%n",
+                "  %d increments acknowledged, %d lost, %d applied without a reply, %d errors;%n",
                 found.acknowledged(), found.lost(), found.notAcknowledged(), found.failed());
         out.printf("  %d of %d masters are real servers.%n", outcome.mastersOutside(), outcome.nodesKnown());
-        out.println(outcome.asExpected() ? "  Nothing was lost." : "  THIS IS NOT AS IT SHOULD BE.");
+        out.println(outcome.asExpected() ? "  The migration lost no writes." : Story.UNEXPECTED);
         return outcome.asExpected();
     }
 
-    /** Plays it once. */
+    /** Runs the scenario once. */
     static Outcome play(String binary, PrintStream out) {
         try (RedisProcesses servers = RedisProcesses.start(binary, MASTERS, NODE_TIMEOUT.toMillis());
                 EmbeddedCluster cluster = EmbeddedCluster.builder()
@@ -74,14 +75,14 @@ final class Graduate {
                 RedisClusterClient client = ClusterClients.patient(cluster.addresses())) {
             return new Move(cluster, servers, new Story(out, cluster.clock())).play(client);
         } catch (IOException e) {
-            throw new UsageException("files of the real servers cannot be used: " + e.getMessage());
+            throw new UsageException("cannot access the temporary files of the real servers: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting", e);
+            throw new IllegalStateException("Interrupted during the migration", e);
         }
     }
 
-    /** The move, step by step, with nothing but what operators have: commands. */
+    /** The migration steps. They use only commands that an operator can send. */
     private static final class Move {
         private final EmbeddedCluster cluster;
         private final Story story;
@@ -101,7 +102,7 @@ final class Graduate {
                 takeOver();
                 leave();
                 ConsistencyChecker.Findings findings = writers.stop();
-                story.say("The writers have stopped, and every counter was read once more.");
+                story.say("The writers stop, and every counter is checked.");
                 List<String> nodes = servers.get(0).clusterNodes().lines().toList();
                 int masters = (int) servers.stream()
                         .filter(server ->
@@ -113,13 +114,13 @@ final class Graduate {
             }
         }
 
-        /** The real servers meet the cluster, and everybody gets to know everybody. */
+        /** Adds the real servers with CLUSTER MEET. */
         private void join() {
             ClusterNode first = cluster.node(0);
             servers.forEach(server -> server.clusterMeet(first.host(), first.port()));
             String all = "cluster_known_nodes:" + (cluster.nodes().size() + servers.size());
-            await("all know each other", () -> everybodySays(all));
-            story.say("%d real servers have joined.", servers.size());
+            await("all nodes know each other", () -> everybodySays(all));
+            story.say("%d real servers have joined the cluster.", servers.size());
         }
 
         private boolean everybodySays(String what) {
@@ -128,26 +129,26 @@ final class Graduate {
                             .contains(what));
         }
 
-        /** Each becomes the replica of one master here. */
+        /** Makes each real server a replica of one embedded master. */
         private void copy() {
             for (int i = 0; i < servers.size(); i++) {
                 servers.get(i).clusterReplicate(cluster.node(i).id());
             }
-            await("all are in sync", () -> servers.stream()
+            await("all replicas are in sync", () -> servers.stream()
                     .allMatch(server -> server.info("replication").contains("master_link_status:up")));
-            await("every master knows its replica, or it would not hand over", () -> cluster.nodes().stream()
+            await("every master knows its replica", () -> cluster.nodes().stream()
                     .allMatch(node -> node.execute("CLUSTER", "REPLICAS", node.id()) instanceof List<?> replicas
                             && !replicas.isEmpty()));
-            story.say("Each has a copy of one master, and follows it.");
+            story.say("Each real server is now a replica of one embedded master.");
         }
 
-        /** Each asks its master to hand over, which loses no write: the master waits until everything has crossed. */
+        /** Runs CLUSTER FAILOVER on each real server. The master pauses writes until the replica has caught up. */
         private void takeOver() {
             for (int i = 0; i < servers.size(); i++) {
                 Jedis server = servers.get(i);
                 ClusterNode old = cluster.node(i);
                 long[] askedNs = {askToTakeOver(server)};
-                await(old + " has handed over", () -> {
+                await(old + " is demoted", () -> {
                     if (server.info("replication").contains("role:master")) {
                         return !old.isMaster();
                     }
@@ -156,7 +157,7 @@ final class Graduate {
                     }
                     return false;
                 });
-                story.say("%s has handed its slots over.", old.address());
+                story.say("%s has failed over to its real replica.", old.name());
             }
         }
 
@@ -165,14 +166,14 @@ final class Graduate {
             return System.nanoTime();
         }
 
-        /** The nodes here are replicas now. They end, and the others forget them. */
+        /** Stops the embedded nodes, which are now replicas, and removes them with CLUSTER FORGET. */
         private void leave() {
             List<String> ids = cluster.nodes().stream().map(ClusterNode::id).toList();
             cluster.nodes().forEach(ClusterNode::stop);
             for (Jedis server : servers) {
                 ids.forEach(server::clusterForget);
             }
-            story.say("The nodes in this JVM have ended, and the cluster has forgotten them.");
+            story.say("The embedded nodes are stopped and removed from the cluster.");
         }
 
         private void await(String what, BooleanSupplier condition) {

@@ -1,5 +1,6 @@
 package io.clusterjar.samples;
 
+import io.clusterjar.Timeline;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,58 +8,55 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import redis.clients.jedis.HostAndPort;
 
-/** The command line: which sample to run. */
+/** The command-line entry point of the samples. */
 public final class Main {
-    /** All went well, and the story ended as it should. */
+    /** Exit status: the sample ended as expected. */
     static final int OK = 0;
 
-    /** The story ended otherwise than Redis' rules let expect. */
+    /** Exit status: a story had an unexpected result. */
     static final int UNEXPECTED = 1;
 
-    /** The command line, or what it asks for, is wrong. */
+    /** Exit status: the command line is invalid, or the sample could not start. */
     static final int USAGE = 2;
 
     private static final int MAX_PORT = 65_535;
 
+    private static final String COMMANDS =
+            "split-brain, failover, sentinel, resharding, graduate, scale, timeline, edge, serve";
+
     static final String HELP = """
-            usage: java -jar clusterjar-samples.jar COMMAND [OPTIONS]
+            Usage: java -jar clusterjar-samples.jar COMMAND [OPTIONS]
 
-              split-brain   a master is cut off together with a client: what is lost when the network heals
-              failover      a master crashes under a client that counts: what is lost, with and without replication
-              sentinel      a master crashes that sentinels watch: how they agree, vote and fail over
-              resharding    slots move to another master while clients write
-              graduate      a cluster leaves this JVM while clients write: redis-server takes it over; another binary may
-                            follow, as in: graduate valkey-server
-              scale FILE    how a cluster behaves the larger it gets, in virtual time, written as a page with plots;
-                            sizes other than 10,30,100 may follow, as in: scale scale.html 10,30,100,300,1000
-              timeline FILE a split brain in virtual time, written as a page that shows who did what when
-              edge DIR HOST:PORT
-                            a box at the edge, which keeps all it has in DIR: what the Redis at HOST:PORT has to read, link
-                            or no link, and events of its own that go there once; until interrupted, or killed
-              serve         serves a cluster, or one node, to redis-cli and your own clients until interrupted
+            Commands:
+              split-brain         Isolate a master with a client, count the lost writes, and write a timeline page
+              failover            Crash a master under load, with healthy and with broken replication
+              sentinel            Crash a master and follow the Sentinel failover step by step
+              resharding          Move slots to another master while clients write
+              graduate [BINARY]   Migrate a live cluster to real servers (default: redis-server)
+              scale FILE [SIZES]  Plot bus traffic and failover time by cluster size (default: 10,30,100 nodes)
+              timeline FILE       Simulate a split brain in virtual time and write its timeline page
+              edge DIR HOST:PORT  Replicate the server at HOST:PORT into DIR, and queue events for it while offline
+              serve               Run a deployment for redis-cli and other clients until interrupted
 
-            options of serve:
-              --port N        port of the first node; the others follow it (default 7000); a node's cluster bus
-                              has its port plus 10000
-              --masters N     how many masters (default 3)
-              --replicas N    how many replicas each master has (default 1, with --standalone 0)
-              --standalone    one master with cluster mode off
-              --sentinel M    one master for each of these names, mymaster if there are none, without a cluster, watched by
-                              sentinels; names have commas between them
-              --sentinels N   how many sentinels (default 3)
-              --sentinel-port N
-                              port of the first sentinel; the others follow it (default 26379)
-              --twemproxy F   a twemproxy as this nutcracker.yml says before as many masters as it names, without a cluster
-              --predixy F     a predixy as this predixy.conf says before the nodes
-              --tls           clients come by TLS, with certificates made for this run
-              --config K=V    a parameter of every node, as in redis.conf; may be repeated
-              --password P    requirepass and masterauth of every node
-              --directory D   where the nodes keep what they save, and find it again (default: memory)
-              --restart S     starts a node that died again after S seconds, as a service manager would; else it stays
-                              down. More than the node time-out of 15 lets a replica take its place before
+            Options of serve:
+              --port N            First of the consecutive node ports (default: 7000); bus ports are 10000 higher
+              --masters N         Number of masters (default: 3)
+              --replicas N        Replicas per master (default: 1, or 0 with --standalone or --twemproxy)
+              --standalone        Run one master with cluster mode off
+              --sentinel [NAMES]  Use Sentinel, with one master per comma-separated name (default: mymaster)
+              --sentinels N       Number of sentinels (default: 3)
+              --sentinel-port N   First of the consecutive sentinel ports (default: 26379)
+              --twemproxy FILE    Run twemproxy from this nutcracker.yml, with one standalone master per server
+              --predixy FILE      Run predixy from this predixy.conf in front of the nodes
+              --tls               Require TLS, with generated certificates
+              --config NAME=VALUE Set a redis.conf parameter on every node; repeatable
+              --password P        Set requirepass and masterauth on every node
+              --directory DIR     Store the nodes' files in DIR and reload them at start (default: in memory)
+              --restart SECONDS   Restart a crashed node after this delay (default: never). A delay well above the
+                                  15s node timeout lets a replica take over first
 
-            Exit status: 0 when all is as it should be, 1 when a story ends otherwise than Redis' rules say, 2 when
-            the command line is wrong or a port is taken; serve ends with 130 on SIGINT and 143 on SIGTERM.
+            Exit status: 0 on success, 1 if a story has an unexpected result, 2 if the command line is invalid or a
+            port is in use. serve exits with 130 on SIGINT and 143 on SIGTERM.
             """;
 
     private Main() {}
@@ -66,7 +64,7 @@ public final class Main {
     /**
      * Runs a sample.
      *
-     * @param args its name and its options
+     * @param args the command and its options
      */
     public static void main(String[] args) {
         int status = run(args, System.out, System.err, new CountDownLatch(1));
@@ -78,7 +76,7 @@ public final class Main {
     /**
      * Runs a sample and returns the exit status.
      *
-     * @param interrupted what {@code serve} waits for, unless the JVM is told to end before
+     * @param interrupted stops {@code serve} and {@code edge} when counted down
      */
     static int run(String[] args, PrintStream out, PrintStream err, CountDownLatch interrupted) {
         try {
@@ -92,8 +90,7 @@ public final class Main {
     private static int dispatch(List<String> args, PrintStream out, CountDownLatch interrupted) {
         if (args.isEmpty()) {
             throw new UsageException(
-                    "which sample? There are split-brain, failover, sentinel, resharding, graduate, scale, timeline, edge, "
-                            + "serve; --help tells more");
+                    "missing command; use one of " + COMMANDS + ", or --help");
         }
         String command = args.get(0);
         List<String> options = args.subList(1, args.size());
@@ -108,7 +105,7 @@ public final class Main {
         return switch (command) {
             case "split-brain" -> {
                 refuseOptions(command, options);
-                yield status(SplitBrain.tell(out));
+                yield status(SplitBrain.tell(Timeline.reportDirectory().resolve("split-brain.html"), out));
             }
             case "failover" -> {
                 refuseOptions(command, options);
@@ -125,26 +122,26 @@ public final class Main {
             case "graduate" -> {
                 if (options.size() > 1) {
                     throw new UsageException(
-                            "graduate takes one server's binary at most, but was given " + String.join(" ", options));
+                            "graduate takes at most one server binary, but was given " + String.join(" ", options));
                 }
                 yield status(Graduate.tell(options.isEmpty() ? Graduate.DEFAULT_BINARY : options.get(0), out));
             }
             case "scale" -> {
                 if (options.isEmpty() || options.size() > 2) {
                     throw new UsageException(
-                            "scale wants one file to write, such as scale.html, and sizes if you like");
+                            "scale requires an output file and optional sizes, for example: scale scale.html 10,30");
                 }
                 yield status(Scale.tell(Path.of(options.get(0)), sizes(options.subList(1, options.size())), out));
             }
             case "timeline" -> {
                 if (options.size() != 1) {
-                    throw new UsageException("timeline wants one file to write, such as timeline.html");
+                    throw new UsageException("timeline requires one output file, for example: timeline run.html");
                 }
                 yield status(SplitBrainTimeline.tell(Path.of(options.get(0)), out));
             }
             case "edge" -> {
                 if (options.size() != 2 || !isServer(options.get(1))) {
-                    throw new UsageException("edge wants a directory and a Redis, as in: edge box-1 10.0.0.1:6379");
+                    throw new UsageException("edge requires a directory and HOST:PORT, for example: edge box-1 127.0.0.1:6379");
                 }
                 Edge.serve(Path.of(options.get(0)), HostAndPort.from(options.get(1)), out, interrupted);
                 yield OK;
@@ -155,8 +152,7 @@ public final class Main {
             }
             default ->
                 throw new UsageException(
-                        "no sample is named " + command
-                                + "; there are split-brain, failover, sentinel, resharding, graduate, scale, timeline, edge, serve");
+                        "unknown command " + command + "; use one of " + COMMANDS);
         };
     }
 
@@ -171,7 +167,7 @@ public final class Main {
         List<Integer> sizes = new ArrayList<>();
         for (String size : options.get(0).split(",")) {
             if (!size.matches("[0-9]{1,4}") || Integer.parseInt(size) < 6 || Integer.parseInt(size) > 1000) {
-                throw new UsageException("size " + size + " is not a whole number within 6 to 1000");
+                throw new UsageException("size=" + size + " must be an integer from 6 to 1000");
             }
             sizes.add(Integer.valueOf(size));
         }

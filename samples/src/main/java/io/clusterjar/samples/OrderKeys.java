@@ -4,7 +4,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import java.util.BitSet;
 
-/** Keys {@code order:1}, {@code order:2}, …, only those whose slots are a given node's at the beginning. */
+/** Generates keys of the form {@code order:N} that hash to the initial slots of a given node. */
 final class OrderKeys {
     private final BitSet slots = new BitSet();
     private int number;
@@ -16,7 +16,7 @@ final class OrderKeys {
         }
     }
 
-    /** The next key; never the same twice. */
+    /** Returns a new key. */
     String next() {
         String key;
         do {

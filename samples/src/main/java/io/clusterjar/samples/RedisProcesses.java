@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** Real servers on free ports of the loopback, which belong to no cluster yet. Closing ends them and removes their files. */
+/** Empty cluster-mode server processes on free loopback ports. Closing kills them and deletes their files. */
 final class RedisProcesses implements AutoCloseable {
     private static final long PATIENCE_NS = 20_000_000_000L;
     private static final long PAUSE_MS = 5;
@@ -26,10 +26,10 @@ final class RedisProcesses implements AutoCloseable {
     }
 
     /**
-     * Starts servers and waits until they answer.
+     * Starts the servers and waits until they reply to PING.
      *
-     * @param binary {@code redis-server} or {@code valkey-server}, on the PATH or with its path
-     * @throws UsageException when it cannot be started
+     * @param binary name or path of {@code redis-server} or {@code valkey-server}
+     * @throws UsageException if a server cannot be started
      */
     static RedisProcesses start(String binary, int count, long nodeTimeoutMs) throws IOException, InterruptedException {
         RedisProcesses servers = new RedisProcesses(Files.createTempDirectory("clusterjar-graduate"));
@@ -74,14 +74,14 @@ final class RedisProcesses implements AutoCloseable {
             } catch (JedisConnectionException e) {
                 if (!processes.get(index).isAlive() || System.nanoTime() - endNs > 0) {
                     Path log = directory.resolve(ports.get(index) + "/log");
-                    throw new UsageException("a server does not answer: " + Files.readString(log));
+                    throw new UsageException("the server on port " + ports.get(index) + " did not start; its log: " + Files.readString(log));
                 }
                 Thread.sleep(PAUSE_MS);
             }
         }
     }
 
-    /** Where they listen. */
+    /** Returns the client ports. */
     List<Integer> ports() {
         return List.copyOf(ports);
     }

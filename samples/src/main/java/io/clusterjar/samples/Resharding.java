@@ -8,10 +8,7 @@ import java.util.Map;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-/**
- * Slots move from one master to another while clients write. Nothing is lost, and nobody needs to be told: clients
- * follow redirects.
- */
+/** Moves slots between masters while clients write. The clients follow redirects, and no write is lost. */
 final class Resharding {
     private static final int WRITERS = 4;
     private static final int COUNTERS_EACH = 500;
@@ -19,13 +16,13 @@ final class Resharding {
     private static final int REPORTS = 4;
 
     /**
-     * How it ended.
+     * The result of one run.
      *
-     * @param findings what the writers found in the end
-     * @param keysMoved how many keys changed their master
-     * @param asked how many ASK redirects the nodes have given
-     * @param moved how many MOVED redirects the nodes have given
-     * @param allSlotsAtTarget whether every slot that was to move did
+     * @param findings the writers' final totals
+     * @param keysMoved number of migrated keys
+     * @param asked number of ASK redirects
+     * @param moved number of MOVED redirects
+     * @param allSlotsAtTarget whether the target owns all migrated slots
      */
     record Outcome(
             ConsistencyChecker.Findings findings, long keysMoved, long asked, long moved, boolean allSlotsAtTarget) {
@@ -41,31 +38,32 @@ final class Resharding {
 
     private Resharding() {}
 
-    /** Plays it; whether it ended as Redis' rules say. */
+    /** Runs the story. Returns true if the result is as expected. */
     static boolean tell(PrintStream out) {
         out.printf(
-                "RESHARDING. %d slots move from one master to another while %d threads increment counters.%n",
+                "RESHARDING. Shows that a cluster client keeps working during a slot migration.%n"
+ + "%d slots move from one master to another while %d threads increment counters.%n",
                 SLOTS, WRITERS);
-        out.println("Times are the cluster's, since the start.");
+        out.println("Times are cluster time since the start.");
         out.println();
         Outcome outcome = play(out);
         ConsistencyChecker.Findings found = outcome.findings();
         out.println();
         out.println("VERDICT");
         out.printf(
-                "  %d increments acknowledged, %d lost, %d not acknowledged but there, %d errors;%n",
+                "  %d increments acknowledged, %d lost, %d applied without a reply, %d errors;%n",
                 found.acknowledged(), found.lost(), found.notAcknowledged(), found.failed());
         out.printf(
-                "  %d keys moved; the client was redirected by ASK %d times and by MOVED %d times.%n",
+                "  %d keys moved; the client followed %d ASK and %d MOVED redirects.%n",
                 outcome.keysMoved(), outcome.asked(), outcome.moved());
         out.println(
                 outcome.asExpected()
-                        ? "  Nothing was lost, and the client noticed nothing."
-                        : "  THIS IS NOT WHAT REDIS' RULES SAY.");
+                        ? "  No write was lost, and the application saw no errors."
+                        : Story.UNEXPECTED);
         return outcome.asExpected();
     }
 
-    /** Plays it once. */
+    /** Runs the scenario once. */
     static Outcome play(PrintStream out) {
         try (var cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
                 RedisClusterClient client = ClusterClients.patient(cluster.addresses())) {
@@ -73,20 +71,20 @@ final class Resharding {
             ClusterNode source = cluster.node(0);
             ClusterNode target = cluster.node(2);
             CountingWriters writers = new CountingWriters(client, WRITERS, COUNTERS_EACH);
-            // Let there be keys to move before the first slot opens.
-            cluster.await().until("keys at the source", () -> source.keyCount() >= COUNTERS_EACH);
-            story.say("Clients write; %s holds %d keys.", source.address(), source.keyCount());
+            // Wait until there are keys to migrate.
+            cluster.await().until("the source has keys", () -> source.keyCount() >= COUNTERS_EACH);
+            story.say("Clients write; %s holds %d keys.", source.name(), source.keyCount());
             long keysMoved = moveSlots(cluster, source, target, story);
             ConsistencyChecker.Findings findings = writers.stop();
             cluster.await().converged();
-            story.say("The writers have stopped, and every counter was read once more.");
+            story.say("The writers stop, and every counter is checked.");
             Map<String, Long> errors = errorCounts(cluster);
             boolean allAtTarget = cluster.masterOfSlot(0) == target && cluster.masterOfSlot(SLOTS - 1) == target;
             return new Outcome(
                     findings, keysMoved, errors.getOrDefault("ASK", 0L), errors.getOrDefault("MOVED", 0L), allAtTarget);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the writers", e);
+            throw new IllegalStateException("Interrupted while waiting for the writers", e);
         }
     }
 
@@ -97,14 +95,14 @@ final class Resharding {
                     if (progress.slots() % (SLOTS / REPORTS) == 0) {
                         story.say(
                                 "%d slots with %d keys have moved to %s.",
-                                progress.slots(), progress.keys(), target.address());
+                                progress.slots(), progress.keys(), target.name());
                     }
                 })
                 .to(target)
                 .keys();
     }
 
-    /** How often the nodes have given each error, from {@code INFO errorstats}: {@code errorstat_MOVED:count=3}. */
+    /** Sums the {@code INFO errorstats} lines of all nodes, such as {@code errorstat_MOVED:count=3}. */
     private static Map<String, Long> errorCounts(EmbeddedCluster cluster) {
         Map<String, Long> counts = new LinkedHashMap<>();
         for (ClusterNode node : cluster.nodes()) {

@@ -16,12 +16,11 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * How a cluster behaves the larger it gets, in virtual time: what its bus carries, how long it takes to notice and to
- * replace a master that died, and to agree again after a partition. Written as a page with plots, beside what Redis'
- * formulas promise.
+ * Measures bus traffic, failure detection, failover and convergence by cluster size, in virtual time. Writes a page
+ * that plots the results against the bounds derived from Redis' timing rules.
  */
 final class Scale {
-    /** Sizes unless others are asked for; 1000 takes minutes and some gigabytes. */
+    /** The default sizes. 1,000 nodes need several minutes and gigabytes of heap. */
     static final List<Integer> SIZES = List.of(10, 30, 100);
 
     private static final long SEED = 7;
@@ -37,10 +36,13 @@ final class Scale {
         this.cluster = cluster;
     }
 
-    /** Measures clusters of these sizes and writes the page; whether all did as promised. */
+    /** Measures each size and writes the page. Returns true if detection and failover stay within their bounds. */
     static boolean tell(Path page, List<Integer> sizes, PrintStream out) {
         List<ScalePoint> points = new ArrayList<>();
-        out.println("nodes  packets/s (promised)  kB/s  detected  failed over  agreed again");
+        out.println("SCALE. Shows how bus traffic per node and recovery times grow with cluster size.");
+        out.println("Half of the nodes are masters, and the node timeout is 15s. Times are virtual.");
+        out.println();
+        out.println("nodes  packets/s (   bound)   kB/s  detected  failed over     converged");
         for (int nodes : sizes) {
             ScalePoint point = measure(nodes);
             points.add(point);
@@ -60,8 +62,11 @@ final class Scale {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        out.println("written: " + page);
-        return points.stream().allMatch(Scale::isAsPromised);
+        boolean asExpected = points.stream().allMatch(Scale::isAsPromised);
+        out.printf("%nPlots: %s%n%nVERDICT%n", page.toAbsolutePath());
+        out.println(
+ asExpected ? "  At every size, detection took at most " + Story.seconds(ScalePoint.promisedDetection()) + " and failover at most " + Story.seconds(ScalePoint.promisedFailOver()) + "." : Story.UNEXPECTED);
+        return asExpected;
     }
 
     private static boolean isAsPromised(ScalePoint point) {
@@ -69,7 +74,7 @@ final class Scale {
                 && point.failOver().compareTo(ScalePoint.promisedFailOver()) <= 0;
     }
 
-    /** One size, in a cluster of its own. */
+    /** Measures a new cluster of the given size. */
     static ScalePoint measure(int nodes) {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .masters(nodes / 2)
@@ -109,10 +114,10 @@ final class Scale {
                 .mapToLong(line ->
                         Long.parseLong(line.substring(line.indexOf(':') + 1).trim()))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no count of messages in " + info));
+                .orElseThrow(() -> new IllegalStateException("CLUSTER INFO has no cluster_stats_messages_sent: " + info));
     }
 
-    /** A tenth of the nodes is cut off, for long enough to be replaced, and comes back. */
+    /** Isolates a tenth of the nodes until they are failed over, then measures convergence after healing. */
     private Duration converge() {
         List<ClusterNode> few =
                 cluster.nodes().subList(0, Math.max(1, cluster.nodes().size() / PARTITION_SHARE));
@@ -136,7 +141,7 @@ final class Scale {
         Instant end = from.plus(LIMIT);
         while (!condition.getAsBoolean()) {
             if (cluster.clock().now().isAfter(end)) {
-                throw new IllegalStateException("not within " + LIMIT + "\n" + cluster.describe());
+                throw new IllegalStateException("Timed out after " + LIMIT.toMinutes() + "m waiting for the cluster to recover\n" + cluster.describe());
             }
             cluster.clock().advance(STEP);
         }

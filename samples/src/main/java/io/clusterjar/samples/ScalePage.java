@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The report of {@link Scale} as one page: a table, and plots against the number of nodes, both axes logarithmic. */
+/** Renders the results of {@link Scale} as an HTML page with a table and log-log plots. */
 final class ScalePage {
     private static final int WIDTH = 420;
     private static final int HEIGHT = 260;
@@ -27,44 +27,43 @@ final class ScalePage {
                 .append(
                         "</style><h1>Clusters by size</h1><p>Half of the nodes are masters with one replica each; node timeout ")
                 .append(ScalePoint.NODE_TIMEOUT.toSeconds())
-                .append(" s; virtual time. Blue is measured, dashed is what Redis' formulas promise at most.</p>");
+                .append("s; virtual time. Blue lines are measurements, dashed lines are upper bounds.</p>");
         table(page, points);
         plot(
                 page,
                 points,
-                "packets that a node sends per second",
+                "packets sent per node per second",
                 ScalePoint::messagesPerSecond,
                 ScalePoint::promisedMessagesPerSecond);
         plot(
                 page,
                 points,
-                "kB that a node sends per second",
+                "kB sent per node per second",
                 ScalePoint::kilobytesPerSecond,
                 point -> point.promisedMessagesPerSecond() * point.packetBytes() / 1000);
         plot(
                 page,
                 points,
-                "seconds until a dead master is marked as failed",
+                "seconds until a crashed master is marked as FAIL",
                 point -> point.detect().toMillis() / 1000.0,
                 point -> ScalePoint.promisedDetection().toSeconds());
         plot(
                 page,
                 points,
-                "seconds until its replica serves",
+                "seconds until its replica is promoted",
                 point -> point.failOver().toMillis() / 1000.0,
                 point -> ScalePoint.promisedFailOver().toSeconds());
         plot(
                 page,
                 points,
-                "seconds until all agree after a partition",
+                "seconds to converge after a partition heals",
                 point -> Math.max(0.1, point.converge().toMillis() / 1000.0),
                 point -> ScalePoint.NODE_TIMEOUT.toSeconds());
         return page.append("</html>\n").toString();
     }
 
     private static void table(StringBuilder page, List<ScalePoint> points) {
-        page.append("<table><tr><th>nodes<th>packets/s<th>promised<th>kB/s<th>detected<th>failed over<th>agreed "
-                + "again</tr>");
+        page.append("<table><tr><th>nodes<th>packets/s<th>bound<th>kB/s<th>detected<th>failed over<th>converged</tr>");
         for (ScalePoint point : points) {
             page.append(String.format(
                     Locale.ROOT,
@@ -143,12 +142,12 @@ final class ScalePage {
     }
 
     /**
-     * Whole decades of values on pixels.
+     * A logarithmic axis.
      *
-     * @param low least decade
-     * @param high greatest decade
-     * @param from pixel of the least
-     * @param to pixel of the greatest
+     * @param low lowest power of ten
+     * @param high highest power of ten
+     * @param from pixel position of {@code low}
+     * @param to pixel position of {@code high}
      */
     private record Axis(int low, int high, int from, int to) {
         static Axis over(List<Double> values, int from, int to) {

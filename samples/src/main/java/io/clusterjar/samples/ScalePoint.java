@@ -3,13 +3,13 @@ package io.clusterjar.samples;
 import java.time.Duration;
 
 /**
- * What a cluster of one size does, as measured, and what Redis' own formulas promise of it.
+ * The measurements for one cluster size, and their theoretical bounds.
  *
- * @param nodes how many nodes, half of them masters
- * @param messagesPerSecond bus packets that a node sends in a second of rest
- * @param detect from the crash of a master until another one holds it for failed
- * @param failOver from the crash until a replica owns its slots
- * @param converge from the healing of a partition until all nodes agree again
+ * @param nodes number of nodes, half of them masters
+ * @param messagesPerSecond bus packets that an idle node sends per second
+ * @param detect time from a master's crash until another master marks it as FAIL
+ * @param failOver time from the crash until a replica owns the slots
+ * @param converge time from healing a partition until all nodes agree
  */
 record ScalePoint(int nodes, double messagesPerSecond, Duration detect, Duration failOver, Duration converge) {
     /** {@code cluster-node-timeout}, Redis' default. */
@@ -20,20 +20,20 @@ record ScalePoint(int nodes, double messagesPerSecond, Duration detect, Duration
     private static final int SHARD_EXTENSION_BYTES = 48;
     private static final int MIN_GOSSIP = 3;
     private static final int GOSSIP_SHARE = 10;
-    /** Half a second, another half by chance, and a second for each sibling with more data: here there is none. */
+    /** 500ms plus up to 500ms of jitter. A master's only replica has no rank delay. */
     private static final Duration ELECTION_DELAY = Duration.ofSeconds(1);
 
     /**
-     * Pings and pongs by the formula: each node pings one a second, and each whose last answer is older than half the
-     * node timeout; every ping is answered. It is the most: what gossip tells of a node's answers to others spares it
-     * pings, the more so the larger the cluster.
+     * Returns the upper bound on PING and PONG packets. A node sends one PING per second, pings every peer whose last
+     * PONG is older than half the node timeout, and replies to every PING. Gossip refreshes PONG times, so large
+     * clusters send fewer.
      */
     double promisedMessagesPerSecond() {
         double halfTimeoutSeconds = NODE_TIMEOUT.toMillis() / 2000.0;
         return 2 * Math.max(1, (nodes - 1) / halfTimeoutSeconds);
     }
 
-    /** A ping's length by its format: a header, an entry for each tenth node (three at least), the shard's id. */
+    /** Returns the size of a PING: header, gossip about a tenth of the nodes (at least three), and shard ID. */
     int packetBytes() {
         int entries = Math.min(nodes - 2, Math.max(MIN_GOSSIP, nodes / GOSSIP_SHARE));
         return HEADER_BYTES + entries * GOSSIP_BYTES + SHARD_EXTENSION_BYTES;
@@ -43,14 +43,12 @@ record ScalePoint(int nodes, double messagesPerSecond, Duration detect, Duration
         return messagesPerSecond * packetBytes() / 1000;
     }
 
-    /**
-     * A ping leaves within half a node timeout, is waited for a whole one, and the word goes round within another half.
-     */
+    /** Returns the detection bound: half a node timeout to send a PING, one to time out, and half to gossip. */
     static Duration promisedDetection() {
         return NODE_TIMEOUT.multipliedBy(2);
     }
 
-    /** Detection, then the delay before an election. */
+    /** Returns the failover bound: detection plus the election delay. */
     static Duration promisedFailOver() {
         return promisedDetection().plus(ELECTION_DELAY);
     }

@@ -16,19 +16,20 @@ import io.clusterjar.Twemproxy;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 
-/** Serves a cluster or a standalone node on chosen ports until interrupted. */
+/** The {@code serve} command: runs a deployment on fixed ports until interrupted. */
 final class Serve {
     private Serve() {}
 
     /**
-     * Starts, says where, and serves until {@code interrupted} is counted down or the JVM ends by SIGINT or SIGTERM.
-     * All ports are free again when this returns.
+     * Starts the deployment, prints its addresses, and blocks until {@code interrupted} is counted down or the JVM
+     * exits. All ports are released on return.
      *
-     * @throws UsageException when what is asked for cannot be started
+     * @throws UsageException if the deployment cannot be started
      */
     static void serve(ServeOptions options, PrintStream out, CountDownLatch interrupted) {
         try (RedisDeployment deployment = start(options)) {
@@ -78,8 +79,8 @@ final class Serve {
             String why = firstLine(e.getCause() instanceof Exception cause ? cause : e);
             throw new UsageException(
                     e.getCause() instanceof AwaitTimeoutException
-                            ? "the nodes do not come together with these parameters: " + why
-                            : why.contains("cannot listen on") ? why + "; --port chooses other ports" : why);
+                            ? "the nodes did not converge with this configuration: " + why
+                            : why.toLowerCase(Locale.ROOT).contains("cannot listen on") ? why + "; choose other ports with --port" : why);
         }
     }
 
@@ -136,12 +137,12 @@ final class Serve {
         String password = options.password() == null ? "" : " --askpass";
         String tls =
                 deployment.usesTls() ? " --tls --cacert " + deployment.tls().caCertificate() : "";
-        text.append("\nTalk to it:  redis-cli")
+        text.append("\nConnect with:  redis-cli")
                 .append(tls)
                 .append(cluster)
                 .append(" -p ")
                 .append(port);
-        text.append(password).append("\nCtrl-C ends it.\n");
+        text.append(password).append("\nPress Ctrl-C to stop.\n");
         return text.toString();
     }
 
@@ -175,7 +176,7 @@ final class Serve {
         }
     }
 
-    /** Whether there was still time for it: the JVM may be ending already. */
+    /** Registers the hook. Returns false if the JVM is already shutting down. */
     private static boolean addHook(Thread closer) {
         try {
             Runtime.getRuntime().addShutdownHook(closer);
@@ -189,7 +190,7 @@ final class Serve {
         try {
             Runtime.getRuntime().removeShutdownHook(closer);
         } catch (IllegalStateException e) {
-            // The JVM is ending already: the hook closes the deployment, and closing twice is fine.
+            // The JVM is shutting down. The hook closes the deployment, and close() is idempotent.
             return;
         }
     }

@@ -11,22 +11,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code serve} is to serve.
+ * The parsed options of {@code serve}.
  *
- * @param port of the first node
- * @param masters how many masters; 1 when standalone
- * @param replicas how many replicas each master has
+ * @param port port of the first node
+ * @param masters number of masters
+ * @param replicas number of replicas per master
  * @param standalone whether cluster mode is off
- * @param sentinel the names of masters that sentinels watch; empty without sentinels
- * @param sentinels how many sentinels
- * @param sentinelPort of the first sentinel
- * @param twemproxy the {@code nutcracker.yml} of a twemproxy before the masters, or null for none
- * @param predixy the {@code predixy.conf} of a predixy before them, or null for none
- * @param tls whether clients come by TLS
- * @param config parameters of every node
- * @param password of every node, or null for none
- * @param directory where the nodes keep their files, or null for memory
- * @param restartSeconds after how long a node that died is started again, or null for never
+ * @param sentinel names of the monitored masters; empty without Sentinel
+ * @param sentinels number of sentinels
+ * @param sentinelPort port of the first sentinel
+ * @param twemproxy path of {@code nutcracker.yml}, or null
+ * @param predixy path of {@code predixy.conf}, or null
+ * @param tls whether clients must use TLS
+ * @param config Redis parameters for every node
+ * @param password password for every node, or null
+ * @param directory data directory, or null to keep files in memory
+ * @param restartSeconds delay before a crashed node is restarted, or null to leave it down
  */
 record ServeOptions(
         int port,
@@ -47,7 +47,7 @@ record ServeOptions(
     private static final int DEFAULT_SENTINEL_PORT = 26379;
     private static final int DEFAULT_SENTINELS = 3;
 
-    /** Parameters that have options of their own, which do more than set the parameter. */
+    /** Parameters that must be set through a dedicated option, because it also configures the deployment. */
     private static final Map<String, String> HAVE_OPTIONS = Map.of(
             "port", "--port",
             "cluster-enabled", "--standalone",
@@ -74,10 +74,10 @@ record ServeOptions(
             "--restart");
 
     /**
-     * Reads the command line; {@code --name value} and {@code --name=value} mean the same.
+     * Parses the arguments. Accepts both {@code --name value} and {@code --name=value}. The builder validates ports and
+     * Redis parameters later.
      *
-     * @throws UsageException when an option is not known, has no value, or one that it does not take; ports and
-     *     parameters are checked later, when the nodes are told of them
+     * @throws UsageException if an option is unknown, or its value is missing or invalid
      */
     static ServeOptions parse(List<String> arguments) {
         int port = DEFAULT_PORT;
@@ -113,22 +113,22 @@ record ServeOptions(
                 case "--directory" -> directory = Path.of(value(option, words));
                 case "--restart" -> restartSeconds = number(option, words, 1);
                 default ->
-                    throw new UsageException("serve has no option " + option + "; it has " + String.join(", ", KNOWN));
+                    throw new UsageException("serve has no option " + option + "; valid options: " + String.join(", ", KNOWN));
             }
         }
         if (standalone && masters != null) {
-            throw new UsageException("--standalone means one master; leave out --masters");
+            throw new UsageException("--standalone runs one master; remove --masters");
         }
         if (!sentinel.isEmpty() && (standalone || masters != null)) {
             throw new UsageException(
-                    "--sentinel names the masters, without a cluster; leave out --masters and --standalone");
+                    "--sentinel defines the masters; remove --masters and --standalone");
         }
         if (twemproxy != null && (standalone || masters != null || !sentinel.isEmpty() || predixy != null)) {
-            throw new UsageException("--twemproxy names the masters in its file, without a cluster; leave out "
+            throw new UsageException("--twemproxy takes the masters from its file; remove "
                     + "--masters, --standalone, --sentinel and --predixy");
         }
         if (tls && (twemproxy != null || predixy != null)) {
-            throw new UsageException("--tls is nothing that a proxy speaks");
+            throw new UsageException("--tls cannot be combined with --twemproxy or --predixy");
         }
         return new ServeOptions(
                 port,
@@ -164,7 +164,7 @@ record ServeOptions(
         return words;
     }
 
-    /** The names of masters after {@code --sentinel}, which may be left out. */
+    /** Reads the optional master names after {@code --sentinel}. */
     private static List<String> names(ListIterator<String> words) {
         if (words.hasNext()) {
             String value = words.next();
@@ -178,7 +178,7 @@ record ServeOptions(
 
     private static String value(String option, Iterator<String> words) {
         if (!words.hasNext()) {
-            throw new UsageException(option + " wants a value");
+            throw new UsageException(option + " requires a value");
         }
         return words.next();
     }
@@ -189,10 +189,10 @@ record ServeOptions(
         try {
             number = Integer.parseInt(value);
         } catch (NumberFormatException e) {
-            throw new UsageException(option + "=" + value + " is not a whole number");
+            throw new UsageException(option + "=" + value + " must be an integer");
         }
         if (number < least) {
-            throw new UsageException(option + "=" + value + " is not " + least + " or more");
+            throw new UsageException(option + "=" + value + " must be at least " + least);
         }
         return number;
     }
@@ -200,15 +200,15 @@ record ServeOptions(
     private static void putParameter(Map<String, String> config, String parameter) {
         int equals = parameter.indexOf('=');
         if (equals < 1) {
-            throw new UsageException("--config=" + parameter + " is not of the form NAME=VALUE");
+            throw new UsageException("--config=" + parameter + " must have the form NAME=VALUE");
         }
         String name = parameter.substring(0, equals).toLowerCase(Locale.ROOT);
         String option = HAVE_OPTIONS.get(name);
         if (option != null) {
-            throw new UsageException("--config=" + parameter + " is not for serve; " + option + " says it");
+            throw new UsageException("--config=" + parameter + " is not supported; use " + option);
         }
         String value = parameter.substring(equals + 1);
-        boolean addsUp = name.equals("user") || name.equals("rename-command"); // a line for each, as in a redis.conf
+        boolean addsUp = name.equals("user") || name.equals("rename-command"); // repeatable in redis.conf
         config.merge(name, value, (before, last) -> addsUp ? before + "\n" + last : last);
     }
 }

@@ -4,23 +4,30 @@ import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.Fault;
+import io.clusterjar.Timeline;
+import io.clusterjar.TimelineClient;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * The split brain of the Redis Cluster tutorial: master B and client Z1 are cut off from everybody else. B takes Z1's
- * writes until it notices that it is in the minority; the majority elects B1 meanwhile. After healing B follows B1, and
- * what Z1 wrote to B after the cut is gone.
+ * The split brain from the Redis Cluster tutorial. A master and one client are isolated. The master accepts writes
+ * until it detects that it is in the minority, and the majority promotes its replica. After healing, the old master
+ * becomes a replica and discards those writes.
  *
- * <p>Cluster time stands still but for the steps that the story takes, so every run tells the same.
+ * <p>The clock is frozen and advanced in fixed steps, so timing does not depend on the machine's speed.
  */
 final class SplitBrain {
-    private static final String PRICE = " (the price: B1 has no replica as long as B is away)";
+    private static final String PRICE = " (the new master has no replica yet)";
+    private static final String MINORITY_CLIENT = "client-a";
+    private static final String MAJORITY_CLIENT = "client-b";
     private static final int WRITES_BEFORE_CUT = 100;
     private static final int WRITES_AFTER_HEALING = 10;
     private static final Duration STEP = Duration.ofMillis(100);
@@ -28,15 +35,15 @@ final class SplitBrain {
     private static final Duration HEALS_WITHIN = Duration.ofSeconds(60);
 
     /**
-     * How it ended.
+     * The result of one run.
      *
-     * @param acceptedAfterCut how many writes B acknowledged to Z1 after the cut
-     * @param lost how many acknowledged writes, whoever made them, are gone after healing
-     * @param onlyThoseAfterCut whether the lost ones are exactly those that B acknowledged to Z1 after the cut
-     * @param refusal what Z1 was told when B stopped taking writes
-     * @param stoppedAfter how long after the cut B stopped taking writes
-     * @param electedAfter how long after the cut B1 became master
-     * @param oldMasterFollows whether B is B1's replica in the end
+     * @param acceptedAfterCut writes that the isolated master acknowledged
+     * @param lost acknowledged writes that are missing after healing
+     * @param onlyThoseAfterCut whether exactly the isolated master's writes were lost
+     * @param refusal the error with which the isolated master first rejected a write
+     * @param stoppedAfter time from the partition to that error
+     * @param electedAfter time from the partition to the replica's promotion
+     * @param oldMasterFollows whether the old master ends up as a replica of the new one
      */
     record Outcome(
             int acceptedAfterCut,
@@ -73,65 +80,81 @@ final class SplitBrain {
     }
 
     /**
-     * Plays it as Redis is by default, then with {@code min-replicas-to-write 1}; whether both ended as Redis' rules
-     * say.
+     * Runs with the default configuration, then with {@code min-replicas-to-write 1}. Writes the timeline of the first
+     * run to {@code page}. Returns true if both results are as expected.
      */
-    static boolean tell(PrintStream out) {
-        out.println(
-                "SPLIT BRAIN. Masters A, B, C with replicas A1, B1, C1; node timeout 15 s. Client Z1 stands beside");
-        out.println(
-                "B, client M beside A. Both write orders that belong to B's slots. Times are the cluster's, since the");
-        out.println("start; a silent node is suspected after 15 s to 22.5 s, as it is asked only so often.");
+    static boolean tell(Path page, PrintStream out) {
+        out.println("SPLIT BRAIN. Shows how a network partition makes Redis Cluster lose acknowledged writes.");
+        out.println("Three masters have one replica each. node-2 is a master, and node-5 is its replica.");
+        out.println("Two Jedis clients, client-a and client-b, write to the slots of node-2.");
+        out.println("The node timeout is 15s, so detecting a failure takes 15s to 22.5s. Times are cluster time.");
         out.println();
-        out.println("First as Redis is by default (min-replicas-to-write 0):");
-        Outcome byDefault = play(0, out);
+        out.println("Run 1: default configuration (min-replicas-to-write 0).");
+        List<Timeline> timelines = new ArrayList<>();
+        Outcome byDefault = play(0, out, timelines::add);
         out.println();
-        out.println("The same with min-replicas-to-write 1 (and min-replicas-max-lag 10, the default):");
+        out.println("Run 2: min-replicas-to-write 1, with the default min-replicas-max-lag of 10s.");
         Outcome guarded = play(1, out);
         out.println();
+        writePage(timelines.get(0), page, out);
+        out.println();
         out.println("VERDICT");
-        out.println("  by default               " + verdict(byDefault));
+        out.println("  default configuration    " + verdict(byDefault));
         out.println("  min-replicas-to-write 1  " + verdict(guarded));
         boolean asExpected = byDefault.asExpected() && guarded.asExpected() && guarded.lost() < byDefault.lost();
         out.println(
                 asExpected
-                        ? "  Lost is exactly what Z1 wrote to B after the cut, no more and no less."
-                                + " Asking for a replica makes it fewer, never none."
-                        : "  THIS IS NOT WHAT REDIS' RULES SAY.");
+                        ? "  Exactly the writes to the isolated master were lost."
+ + " min-replicas-to-write limits the loss but does not prevent it."
+                        : Story.UNEXPECTED);
         return asExpected;
+    }
+
+    private static void writePage(Timeline timeline, Path page, PrintStream out) {
+        try {
+            out.println("Timeline of run 1: " + timeline.writeTo(page).toAbsolutePath());
+        } catch (UncheckedIOException e) {
+            out.println("Cannot write the timeline to " + page.toAbsolutePath() + ": " + e.getMessage());
+        }
     }
 
     private static String verdict(Outcome outcome) {
         return String.format(
-                "%d acknowledged writes lost; B took writes for %s, B1 was master after %s",
+                "%d acknowledged writes lost; node-2 accepted writes for %s, failover took %s",
                 outcome.lost(), Story.seconds(outcome.stoppedAfter()), Story.seconds(outcome.electedAfter()));
     }
 
-    /** Plays it once. */
+    /** Runs the scenario once. */
     static Outcome play(int minReplicasToWrite, PrintStream out) {
+        return play(minReplicasToWrite, out, timeline -> {});
+    }
+
+    private static Outcome play(int minReplicasToWrite, PrintStream out, Consumer<Timeline> finished) {
         try (var cluster = EmbeddedCluster.builder()
-                .masters(3)
+                .name("split brain").masters(3)
                 .replicas(1)
                 .minReplicasToWrite(minReplicasToWrite)
                 .seed(1)
                 .start()) {
             cluster.clock().freeze();
-            return new SplitBrain(cluster, out).play();
+            Outcome outcome = new SplitBrain(cluster, out).play();
+            finished.accept(cluster.timeline());
+            return outcome;
         }
     }
 
     private Outcome play() {
-        ClientView besideB = cluster.clientView("Z1").placeWith(b);
-        ClientView besideA = cluster.clientView("M").placeWith(cluster.node(0));
+        ClientView besideB = cluster.clientView(MINORITY_CLIENT).placeWith(b);
+        ClientView besideA = cluster.clientView(MAJORITY_CLIENT).placeWith(cluster.node(0));
         try (RedisClusterClient z1 = ClusterClients.patient(besideB.addresses());
                 RedisClusterClient m = ClusterClients.impatient(besideA.addresses())) {
             writeBeforeCut(z1);
             Duration cutAt = story.elapsed();
             Fault cut = cluster.network().isolate(b, besideB);
-            story.say("The network splits: B and Z1 on one side, A, C, A1, B1, C1 and M on the other.");
+            story.say("A partition isolates node-2 and client-a from the other five nodes and client-b.");
             liveThroughSplit(z1, m, cutAt);
             cut.close();
-            story.say("The network heals.");
+            story.say("The partition heals.");
             rejoin(z1);
             return count(m);
         }
@@ -140,12 +163,12 @@ final class SplitBrain {
     private void writeBeforeCut(RedisClusterClient z1) {
         for (int i = 0; i < WRITES_BEFORE_CUT; i++) {
             String key = keys.next();
-            z1.set(key, "Z1");
+            z1.set(key, MINORITY_CLIENT);
             writtenBeforeCut.add(key);
         }
         cluster.await().replicated();
         cluster.clock().advance(Duration.ofSeconds(2));
-        story.say("Z1 has written %d orders to B; B1 has them too.", WRITES_BEFORE_CUT);
+        story.say("client-a has written %d keys to node-2, and node-5 has replicated them.", WRITES_BEFORE_CUT);
     }
 
     private void liveThroughSplit(RedisClusterClient z1, RedisClusterClient m, Duration cutAt) {
@@ -155,7 +178,7 @@ final class SplitBrain {
             Duration sinceCut = story.elapsed().minus(cutAt);
             if (electedAfter == null && b1.isMaster()) {
                 electedAfter = sinceCut;
-                story.say("A and C have voted: B1 is master of B's slots, with epoch %d.", b1.configEpoch());
+                story.say("node-1 and node-3 elect node-5 as the new master, with epoch %d.", b1.configEpoch());
             }
             if (stoppedAfter == null) {
                 writeBesideB(z1, sinceCut);
@@ -165,40 +188,48 @@ final class SplitBrain {
             }
         }
         String key = keys.next();
-        story.say("Z1  SET %s -> %s (still)", key, trySet(z1, key, "Z1", writtenAfterCut));
+        story.say("client-a: SET %s -> %s (still isolated)", key, trySet(z1, key, MINORITY_CLIENT, writtenAfterCut));
     }
 
-    /** M tries B's slots at once and, once B1 is elected, in each step; told is what changes. */
+    /** Writes from the majority side, and prints the reply if it differs from the previous one. */
     private void writeBesideA(RedisClusterClient m) {
         String key = keys.next();
-        String answer = trySet(m, key, "M", writtenToNewMaster);
+        String answer = trySet(m, key, MAJORITY_CLIENT, writtenToNewMaster);
         if (!answer.equals(lastAnswerToM)) {
             lastAnswerToM = answer;
-            story.say("M   SET %s -> %s%s", key, answer, answer.startsWith("NOREPLICAS") ? PRICE : "");
+            story.say("client-b: SET %s -> %s%s", key, answer, answer.startsWith("NOREPLICAS") ? PRICE : "");
         }
     }
 
     private void writeBesideB(RedisClusterClient z1, Duration sinceCut) {
         String key = keys.next();
-        String answer = trySet(z1, key, "Z1", writtenAfterCut);
+        String answer = trySet(z1, key, MINORITY_CLIENT, writtenAfterCut);
         if (!answer.equals("OK")) {
             stoppedAfter = sinceCut;
             refusal = answer;
-            story.say("Z1  SET %s -> %s", key, answer);
-            story.say("B has stopped; it acknowledged %d writes to Z1 since the cut.", writtenAfterCut.size());
+            story.say("client-a: SET %s -> %s", key, answer);
+            story.say("node-2 now rejects writes. It acknowledged %d while isolated.", writtenAfterCut.size());
         } else if (writtenAfterCut.size() == 1) {
-            story.say("Z1  SET %s -> OK: B knows of nothing, and takes one write each %d ms.", key, STEP.toMillis());
+            story.say("client-a: SET %s -> OK (node-2 has not noticed; one write follows every %dms)", key, STEP.toMillis());
         }
     }
 
-    /** What the client was told, in one line. Only an OK is a promise. */
-    private static String trySet(RedisClusterClient client, String key, String value, List<String> acknowledged) {
+    /** Sends SET, records it in the timeline, and returns the reply or a summary of the error. */
+    private String trySet(RedisClusterClient client, String key, String clientName, List<String> acknowledged) {
+        TimelineClient.Operation set = cluster.timeline().client(clientName).operation("SET " + key);
         try {
-            String answer = client.set(key, value);
+            String answer = client.set(key, clientName);
             acknowledged.add(key);
+            set.done(answer);
             return answer;
         } catch (JedisException e) {
-            return Failures.inOneLine(e);
+            String error = Failures.inOneLine(e);
+            if (error.equals(Failures.NO_REPLY)) {
+                set.unknown(error);
+            } else {
+                set.refused(error);
+            }
+            return error;
         }
     }
 
@@ -206,17 +237,17 @@ final class SplitBrain {
         cluster.clock().advanceUntil(() -> !b.isMaster() && b.isLinkedTo(b1), HEALS_WITHIN);
         story.say(
                 b.isLinkedTo(b1)
-                        ? "B has heard of B1's greater epoch: it is B1's replica now, its data replaced by B1's."
-                        : "B does not follow B1.");
+                        ? "node-2 sees the higher epoch, becomes a replica of node-5, and discards its own data."
+                        : "node-2 DID NOT BECOME A REPLICA OF node-5.");
         cluster.await().fastForward().converged();
         int written = 0;
         for (int i = 0; i < WRITES_AFTER_HEALING; i++) {
-            if (trySet(z1, keys.next(), "Z1", writtenToNewMaster).equals("OK")) {
+            if (trySet(z1, keys.next(), MINORITY_CLIENT, writtenToNewMaster).equals("OK")) {
                 written++;
             }
         }
         story.say(
-                "Z1 writes on with the same client, redirected from B to B1: OK for %d of %d orders.",
+                "client-a is redirected to node-5: %d of %d writes succeed.",
                 written, WRITES_AFTER_HEALING);
     }
 
@@ -226,15 +257,19 @@ final class SplitBrain {
             acknowledged.stream().filter(key -> m.get(key) == null).forEach(lost::add);
         }
         story.say(
-                "Of %d orders before the cut %d are there, of %d to B after the cut %d, of %d to B1 %d.",
+                "Surviving writes: %2$d of %1$d before the partition, %4$d of %3$d to the isolated node-2,"
+ + " %6$d of %5$d to node-5.",
                 writtenBeforeCut.size(),
                 kept(writtenBeforeCut, lost),
                 writtenAfterCut.size(),
                 kept(writtenAfterCut, lost),
                 writtenToNewMaster.size(),
                 kept(writtenToNewMaster, lost));
+        if (!lost.isEmpty()) {
+            cluster.timeline().violation(lost.size() + " acknowledged writes lost", b);
+        }
         if (stoppedAfter == null || electedAfter == null) {
-            throw new IllegalStateException("B never stopped, or B1 was never elected\n" + cluster.describe());
+            throw new IllegalStateException("node-2 never rejected a write, or node-5 was never promoted\n" + cluster.describe());
         }
         return new Outcome(
                 writtenAfterCut.size(),

@@ -14,9 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A split brain in virtual time, written down as a page: a master is cut off with client z1 beside it, the majority
- * elects another one, which client m finds; what z1 was promised in between is gone after healing, and marked as the
- * violation that the page opens on. The seed is fixed, so every run writes the same page.
+ * Simulates a split brain in virtual time and writes its timeline page. The lost writes are recorded as a violation.
+ * The seed is fixed, so every run writes the same page.
  */
 final class SplitBrainTimeline {
     private static final long SEED = 7;
@@ -25,11 +24,11 @@ final class SplitBrainTimeline {
     private static final Duration SPLIT_LASTS = Duration.ofSeconds(30);
 
     /**
-     * How it ended.
+     * The result of one run.
      *
-     * @param page the page
-     * @param acknowledgedAfterCut how many writes z1 was promised by the master that was cut off
-     * @param lost how many promised writes are gone
+     * @param page path of the timeline page
+     * @param acknowledgedAfterCut writes that the isolated master acknowledged
+     * @param lost acknowledged writes that are missing after healing
      */
     record Outcome(Path page, int acknowledgedAfterCut, int lost) {
         boolean asExpected() {
@@ -48,8 +47,11 @@ final class SplitBrainTimeline {
         keys = new OrderKeys(old);
     }
 
-    /** Plays it, writes the page and tells the story; whether it ended as Redis' rules say. */
+    /** Runs the story and writes the page. Returns true if the result is as expected. */
     static boolean tell(Path page, PrintStream out) {
+        out.println("TIMELINE. Shows a split brain in virtual time: node-2 is isolated for 30s while client-a");
+        out.println("writes to it. Each column is a node (M master, r replica), followed by the active faults.");
+        out.println();
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
                 .name("split brain")
                 .masters(3)
@@ -57,12 +59,13 @@ final class SplitBrainTimeline {
                 .startStepped(SEED)) {
             Outcome outcome = new SplitBrainTimeline(cluster).playTo(page);
             out.print(cluster.timeline().ascii(130));
-            out.println("written: " + outcome.page() + ", and .jsonl beside it");
+            out.printf("%nTimeline: %s (and .jsonl)%n%nVERDICT%n", outcome.page().toAbsolutePath());
+            out.println(outcome.asExpected() ? "  All " + outcome.lost() + " writes that node-2 acknowledged while isolated were lost." : Story.UNEXPECTED);
             return outcome.asExpected();
         }
     }
 
-    /** Plays it and writes the page. */
+    /** Runs the scenario and writes the page. */
     static Outcome play(Path page) {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).startStepped(SEED)) {
@@ -72,8 +75,8 @@ final class SplitBrainTimeline {
 
     private Outcome playTo(Path page) {
         ClusterNode successor = cluster.replicasOf(old).get(0);
-        TimelineClient z1 = cluster.timeline().client("z1");
-        TimelineClient m = cluster.timeline().client("m");
+        TimelineClient z1 = cluster.timeline().client("client-a");
+        TimelineClient m = cluster.timeline().client("client-b");
         try (LocalClient besideOld = old.client();
                 LocalClient besideSuccessor = successor.client()) {
             for (int i = 0; i < WRITES_BEFORE_CUT; i++) {
@@ -89,7 +92,7 @@ final class SplitBrainTimeline {
             cluster.clock().advance(Duration.ofMillis(500));
             int lost = countLost();
             if (lost > 0) {
-                cluster.timeline().violation(lost + " writes that z1 was promised are lost", old);
+                cluster.timeline().violation(lost + " acknowledged writes lost", old);
             }
             cluster.clock().advance(Duration.ofMillis(500));
             return new Outcome(cluster.timeline().writeTo(page), afterCut, lost);
@@ -108,7 +111,7 @@ final class SplitBrainTimeline {
         }
     }
 
-    /** What the client was told when it was no OK. */
+    /** Writes a new key. Returns the error reply, or null on success. */
     private @Nullable String write(TimelineClient client, LocalClient connection) {
         String key = keys.next();
         TimelineClient.Operation set = client.operation("SET " + key + " book");

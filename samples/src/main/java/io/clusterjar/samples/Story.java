@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/** Tells what happens, each line with the cluster time that has passed since the story began. */
+/** Prints the steps of a story, each with the elapsed cluster time. */
 final class Story {
+    static final String UNEXPECTED = "  UNEXPECTED RESULT: this run did not behave as Redis should.";
+
     private static final double MILLIS_PER_SECOND = 1000;
 
     private final PrintStream out;
@@ -20,18 +22,18 @@ final class Story {
         begin = clock.now();
     }
 
-    /** Cluster time since the story began. */
+    /** Returns the cluster time since the story began. */
     Duration elapsed() {
         return Duration.between(begin, clock.now());
     }
 
-    /** Tells something that happens now. */
+    /** Prints one step. */
     void say(String format, Object... values) {
         out.printf(Locale.ROOT, "%9s  %s%n", seconds(elapsed()), String.format(Locale.ROOT, format, values));
     }
 
-    /** A duration as people read it: seconds with one decimal. */
+    /** Formats a duration as seconds with one decimal. */
     static String seconds(Duration duration) {
-        return String.format(Locale.ROOT, "%.1f s", duration.toMillis() / MILLIS_PER_SECOND);
+        return String.format(Locale.ROOT, "%.1fs", duration.toMillis() / MILLIS_PER_SECOND);
     }
 }

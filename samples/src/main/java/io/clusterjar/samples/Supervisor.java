@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Starts nodes again some time after they died, as whoever looks after servers does. */
+/** Restarts crashed nodes after a delay, like a service manager. */
 final class Supervisor {
     private final RedisDeployment deployment;
     private final int restartSeconds;
@@ -24,13 +24,13 @@ final class Supervisor {
         this.out = out;
     }
 
-    /** Looks after them until {@code interrupted} is counted down, or the deployment is closed. */
+    /** Checks the nodes every second until {@code interrupted} is counted down or the deployment is closed. */
     void watch(CountDownLatch interrupted) throws InterruptedException {
         while (!interrupted.await(1, TimeUnit.SECONDS)) {
             try {
                 deployment.servers().forEach(this::look);
             } catch (DeploymentClosedException e) {
-                return; // the JVM is ending
+                return; // the JVM is shutting down
             }
         }
     }
@@ -48,9 +48,9 @@ final class Supervisor {
     private static String restart(ServerNode node) {
         try {
             node.restart();
-            return "had died and is started again";
+            return "was down and has been restarted";
         } catch (StartFailedException e) {
-            return "had died and cannot start: " + e.getMessage();
+            return "is down and failed to restart: " + e.getMessage();
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.clusterjar.samples;
 
-/** What the user asked for cannot be done; the message is one line for the user. */
+/** Thrown if the command line is invalid or a sample cannot start. The message is printed without a stack trace. */
 final class UsageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,4 @@
-/**
- * Stories to run and read, and a server to try with {@code redis-cli}. They use what every user of the library can: the
- * package {@code io.clusterjar} and a real client.
- */
+/** Runnable failure scenarios, and a server to try with {@code redis-cli}. They use only the public API. */
 @NullMarked
 package io.clusterjar.samples;
 

@@ -42,18 +42,27 @@ class EdgeTest {
         private final Process process;
         private final Jedis copy;
         private final Jedis events;
+        private final BufferedReader lines;
 
         Box(int centre) throws IOException {
             process = java(Main.class, "edge", directory.resolve("box-1").toString(), "127.0.0.1:" + centre);
-            BufferedReader lines = process.inputReader();
-            copy = new Jedis("127.0.0.1", port(lines.readLine()), TIMEOUT_MS);
-            events = new Jedis("127.0.0.1", port(lines.readLine()), TIMEOUT_MS);
+            lines = process.inputReader();
+            copy = new Jedis("127.0.0.1", port(lines), TIMEOUT_MS);
+            events = new Jedis("127.0.0.1", port(lines), TIMEOUT_MS);
         }
 
-        private static int port(String line) {
+        private static int port(BufferedReader lines) throws IOException {
+            String line = lines.readLine();
+            while (line != null && !line.contains("redis-cli")) {
+                line = lines.readLine();
+            }
             Matcher port = PORT.matcher(String.valueOf(line));
             assertThat(port.find()).as("a port in: %s", line).isTrue();
             return Integer.parseInt(port.group(1));
+        }
+
+        void awaitOutput(String text) {
+            assertThat(lines.lines().anyMatch(line -> line.contains(text))).as(text).isTrue();
         }
 
         void tell(int number) {
@@ -145,7 +154,9 @@ class EdgeTest {
                     for (int i = 0; i < 700; i++) {
                         box.tell(number++);
                     }
+                    box.awaitOutput(" is down.");
                     cut.close();
+                    box.awaitOutput(" is up.");
                     centre.await().until("the copy is complete", () -> "5".equals(box.copy.get("price")));
                     centre.await().until("the copy is in the box's log", () -> isLogged(box.copy));
                     centre.await().until("events come", () -> arrived(there) > 0);
@@ -154,6 +165,8 @@ class EdgeTest {
             int all = number;
             try (Box last = new Box(centre.port())) {
                 centre.await().until("all came", () -> arrived(there) == all && last.events.xlen("events") == 0);
+                last.process.toHandle().destroy(); // SIGTERM; unlike Process.destroy(), keeps stdout open
+                last.awaitOutput("No events are waiting for delivery.");
             }
 
             List<?> told = (List<?>) there.execute("XRANGE", "events:box-1", "-", "+");

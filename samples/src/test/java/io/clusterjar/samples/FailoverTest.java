@@ -46,7 +46,7 @@ class FailoverTest {
         assertThat(outcome.findings().lost()).isBetween(1L, 400L);
         assertThat(outcome.findings().notAcknowledged()).isZero();
         assertThat(printed.text())
-                .contains("Replication from node-1 to node-4 is cut", "node-1 is back, and follows node-4");
+                .contains("Replication from node-1 to node-4 is cut", "node-1 restarts as a replica of node-4");
     }
 
     @Test

@@ -29,7 +29,7 @@ class GraduateTest {
         assertThat(outcome.nodesKnown()).isEqualTo(3);
         assertThat(outcome.findings().acknowledged()).isPositive();
         assertThat(outcome.findings().lost()).isZero();
-        assertThat(printed.text()).contains("The nodes in this JVM have ended");
+        assertThat(printed.text()).contains("The embedded nodes are stopped");
     }
 
     @Test

@@ -16,35 +16,35 @@ class MainTest {
 
     @ParameterizedTest(name = "[{0}]")
     @CsvSource(delimiter = '|', textBlock = """
-            ''                              | which sample?
-            bogus                           | no sample is named bogus
+            ''                              | missing command
+            bogus                           | unknown command bogus
             failover fast                   | failover takes no options, but was given fast
-            timeline                        | timeline wants one file to write
-            edge box-1                      | edge wants a directory and a Redis
-            edge box-1 10.0.0.1:70000       | edge wants a directory and a Redis
-            scale                           | scale wants one file to write
-            scale a.html 10,x               | size x is not a whole number within 6 to 1000
-            serve 7000                      | serve has no option 7000; it has --port
-            serve --prot 7000               | serve has no option --prot; it has --port
-            serve --port                    | --port wants a value
-            serve --port abc                | --port=abc is not a whole number
-            serve --port 0                  | --port=0 is not 1 or more
+            timeline                        | timeline requires one output file
+            edge box-1                      | edge requires a directory and HOST:PORT
+            edge box-1 10.0.0.1:70000       | edge requires a directory and HOST:PORT
+            scale                           | scale requires an output file
+            scale a.html 10,x               | size=x must be an integer from 6 to 1000
+            serve 7000                      | serve has no option 7000; valid options: --port
+            serve --prot 7000               | serve has no option --prot; valid options: --port
+            serve --port                    | --port requires a value
+            serve --port abc                | --port=abc must be an integer
+            serve --port 0                  | --port=0 must be at least 1
             serve --port 70000              | port=70000 is not within 1 to 65535
             serve --port 55531              | port=55536 is too high: the cluster bus port
             serve --standalone --port 65536 | port=65536 is not within 1 to 65535
-            serve --masters 0               | --masters=0 is not 1 or more
+            serve --masters 0               | --masters=0 must be at least 1
             serve --masters 1001            | masters=1001 is not within 1 to 1000
-            serve --replicas -1             | --replicas=-1 is not 0 or more
-            serve --standalone --masters 2  | leave out --masters
+            serve --replicas -1             | --replicas=-1 must be at least 0
+            serve --standalone --masters 2  | remove --masters
             serve --standalone=yes          | --standalone takes no value
-            serve --config maxmemory        | --config=maxmemory is not of the form NAME=VALUE
-            serve --config =1               | --config==1 is not of the form NAME=VALUE
+            serve --config maxmemory        | --config=maxmemory must have the form NAME=VALUE
+            serve --config =1               | --config==1 must have the form NAME=VALUE
             serve --config maxmemry=1       | did you mean maxmemory?
             serve --config maxmemory=much   | maxmemory=much: argument must be a memory value
-            serve --config port=7001        | --port says it
-            serve --config Requirepass=x    | --password says it
-            serve --config replicaof=x      | --replicas says it
-            serve --config dir=x            | --directory says it
+            serve --config port=7001        | use --port
+            serve --config Requirepass=x    | use --password
+            serve --config replicaof=x      | use --replicas
+            serve --config dir=x            | use --directory
             """)
     void shouldRefuseInOneLineWhenTheCommandLineIsWrong(String line, String message) {
         String[] args = line.isEmpty() ? new String[0] : line.split(" ");

@@ -20,7 +20,8 @@ class ScaleTest {
 
         assertThat(Scale.tell(page, List.of(6, 12, 30), out.stream())).isTrue();
 
-        assertThat(out.text().lines()).hasSize(5);
+        assertThat(out.text().lines().filter(line -> line.matches(" +\\d+ .*"))).hasSize(3);
+        assertThat(out.text()).startsWith("SCALE. Shows").contains(page.toString(), "VERDICT");
         assertThat(Files.readString(page)).contains("<polyline class=measured").doesNotContain("NaN", "Infinity");
     }
 

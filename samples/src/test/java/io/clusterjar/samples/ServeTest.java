@@ -22,7 +22,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 class ServeTest {
-    private static final String READY = "Ctrl-C ends it.";
+    private static final String READY = "Press Ctrl-C to stop.";
     private static final int SIGTERM_STATUS = 143;
     private static final int TIMEOUT_MS = 60_000;
 
@@ -167,7 +167,7 @@ class ServeTest {
                         .isInstanceOf(JedisConnectionException.class);
             }
             served.awaitRestart();
-            assertThat(served.description()).endsWith("127.0.0.1:" + port + "  had died and is started again\n");
+            assertThat(served.description()).endsWith("127.0.0.1:" + port + "  was down and has been restarted\n");
             try (Jedis jedis = new Jedis("127.0.0.1", port, TIMEOUT_MS)) {
                 assertThat(jedis.ping()).isEqualTo("PONG");
             }
@@ -222,7 +222,7 @@ class ServeTest {
                 if (out.text().contains(READY)) {
                     ready.complete(null);
                 }
-                if (out.text().contains("started again")) {
+                if (out.text().contains("has been restarted")) {
                     restarted.complete(null);
                 }
             });

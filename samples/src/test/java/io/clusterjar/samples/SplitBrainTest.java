@@ -2,10 +2,14 @@ package io.clusterjar.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SplitBrainTest {
@@ -37,6 +41,18 @@ class SplitBrainTest {
     void play() {
         byDefault = SplitBrain.play(0, Printed.nowhere());
         guarded = SplitBrain.play(1, Printed.nowhere());
+    }
+
+    @Test
+    void shouldWriteTheTimelineWithTheNamesOfTheStory(@TempDir Path directory) throws IOException {
+        Path page = directory.resolve("split-brain.html");
+        Printed out = new Printed();
+
+        assertThat(SplitBrain.tell(page, out.stream())).isTrue();
+
+        String[] shared = {"node-2", "node-5", "client-a", "client-b", "acknowledged writes lost"};
+        assertThat(out.text()).contains(shared).containsSubsequence(page.toString(), "VERDICT");
+        assertThat(Files.readString(page)).contains(shared);
     }
 
     @Test

@@ -47,7 +47,7 @@ class CartController {
         }
     }
 
-    /** No master answers, for a moment or for longer: the customer's browser asks again. */
+    /** Returns 503 while Redis is unavailable, so that the caller retries. */
     @ExceptionHandler(DataAccessException.class)
     @ResponseStatus(HttpStatus.SERVICE_UNAVAILABLE)
     void redisIsAway() {}

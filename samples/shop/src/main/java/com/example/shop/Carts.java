@@ -9,16 +9,13 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Service;
 
-/**
- * What customers want to buy: a hash for each, from good to how many. The braces in the names of keys keep all that
- * belongs to a customer on one master.
- */
+/** Shopping carts, each stored as a hash from product to quantity. A hash tag keeps a customer's keys in one slot. */
 @Service
 public class Carts {
-    /** For how long after the last change. */
+    /** The TTL of a cart, renewed by every change. */
     static final Duration KEPT = Duration.ofMinutes(30);
 
-    /** In one step: a cart that somebody forgets must not stay. */
+    /** Updates the cart and its TTL atomically, so that an abandoned cart always expires. */
     private static final RedisScript<Long> PUT = RedisScript.of("""
             redis.call('HSET', KEYS[1], ARGV[1], ARGV[2])
             return redis.call('PEXPIRE', KEYS[1], ARGV[3])
@@ -36,14 +33,14 @@ public class Carts {
         return "cart:{" + customer + "}";
     }
 
-    /** Says how many, not how many more: whoever got no answer can ask again, and nothing is there twice. */
+    /** Sets the absolute quantity, which makes a retry idempotent. */
     public void put(String customer, String good, int count) {
         hashes.delete(
-                taken(customer), good); // not within the script: while a slot moves, one key can be here, and one there
+                taken(customer), good); // outside the script: a slot migration can separate the two keys
         redis.execute(PUT, List.of(key(customer)), good, Integer.toString(count), Long.toString(KEPT.toMillis()));
     }
 
-    /** With what an order has taken that is not made, or not yet. */
+    /** Returns the cart, including the items of an unfinished order. */
     public Map<String, Integer> of(String customer) {
         Map<String, Integer> goods = goods(taken(customer));
         goods.putAll(goods(key(customer)));
@@ -51,8 +48,8 @@ public class Carts {
     }
 
     /**
-     * Takes the cart away to be ordered, in one step: what is put in from now on is in the next one. After an order
-     * that broke off it is that one's cart again.
+     * Atomically moves the cart aside for checkout. Later items go into a new cart. If an earlier checkout was
+     * interrupted, returns that checkout's items instead.
      */
     Map<String, Integer> take(String customer) {
         if (Boolean.TRUE.equals(redis.hasKey(key(customer)))) {
@@ -61,7 +58,7 @@ public class Carts {
         return goods(taken(customer));
     }
 
-    /** Forgets what was taken, for it is ordered. */
+    /** Deletes the items of a completed order. */
     void forgetTaken(String customer) {
         redis.delete(taken(customer));
     }

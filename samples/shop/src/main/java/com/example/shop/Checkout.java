@@ -7,8 +7,8 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.stereotype.Service;
 
 /**
- * Makes orders of carts, one at a time for each customer. One whose reply was lost may be made again: to be there once
- * it would need a number of its own, by which the second is known.
+ * Turns carts into orders, one at a time per customer. If a reply is lost, a retry can duplicate the order. Preventing
+ * that would require an idempotency key.
  */
 @Service
 public class Checkout {
@@ -28,7 +28,7 @@ public class Checkout {
         return "checkout:{" + customer + "}";
     }
 
-    /** Whether there is a new order: not when another request makes it just now, or nothing is in the cart. */
+    /** Places an order. Returns false if the cart is empty or another checkout is in progress. */
     public boolean order(String customer) {
         Locks.Lock lock = locks.tryLock(lock(customer), AT_MOST).orElse(null);
         if (lock == null) {

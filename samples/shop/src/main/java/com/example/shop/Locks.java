@@ -8,7 +8,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 
-/** Locks that all instances of the shop share. */
+/** Distributed locks, shared by all instances of the shop. */
 @Component
 class Locks {
     private static final RedisScript<Long> RELEASE = RedisScript.of("""
@@ -22,11 +22,11 @@ class Locks {
         this.redis = redis;
     }
 
-    /** The lock, if nobody has it. It is over after that time, whether or not it was closed. */
+    /** Acquires the lock if it is free. The lock expires after {@code atMost} even if it is not closed. */
     Optional<Lock> tryLock(String name, Duration atMost) {
         String holder = UUID.randomUUID().toString();
         boolean taken = Boolean.TRUE.equals(redis.opsForValue().setIfAbsent(name, holder, atMost));
-        // Only its holder releases it: somebody else may have it by now.
+        // Check the holder on release: the lock may have expired and been acquired by another request.
         return taken ? Optional.of(() -> redis.execute(RELEASE, List.of(name), holder)) : Optional.empty();
     }
 

@@ -6,10 +6,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 
-/**
- * So many requests of a customer in each minute that begins with a first one, whichever instance of the shop they come
- * to.
- */
+/** Limits each customer's requests across all instances. A one-minute window starts with the first request. */
 @Component
 class RateLimiter {
     static final int LIMIT = 20;

@@ -11,7 +11,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.context.WebApplicationContext;
 
-/** What customers get to see. */
+/** Tests the HTTP responses that customers receive. */
 @ShopTest
 class CartControllerTest {
     @Autowired

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
 
-/** What is over after a minute, or after half an hour, without waiting for it. */
+/** Tests TTLs by advancing the clock instead of waiting. */
 @ShopTest
 class ExpiryTest {
     @Autowired

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** The master of a customer's cart dies. */
+/** The master that holds a customer's cart crashes. */
 @ShopTest
 class FailoverTest {
     @Autowired
@@ -26,7 +26,7 @@ class FailoverTest {
         master.crash();
         cluster.await().fastForward().masterOf(Carts.key("alice")).isNot(master);
 
-        // Until Lettuce has heard of the new master, requests fail, and customers ask again.
+        // Requests fail until Lettuce discovers the new master, so retry.
         cluster.await().untilAsserted(() -> carts.put("alice", "pen", 2));
         assertThat(carts.of("alice")).isEqualTo(Map.of("book", 1, "pen", 2));
     }

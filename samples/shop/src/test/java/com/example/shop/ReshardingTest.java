@@ -35,13 +35,13 @@ class ReshardingTest {
         open.set(false);
 
         for (int i = 0; i < CUSTOMERS.size(); i++) {
-            int last = shopping.get(i).join(); // fails when one of the customer's requests has
+            int last = shopping.get(i).join(); // throws if any of the customer's requests failed
             assertThat(carts.of(CUSTOMERS.get(i))).isEqualTo(Map.of("book", last));
         }
         assertThat(target.keyCount()).isEqualTo(CUSTOMERS.size());
     }
 
-    /** Puts ever more books into the cart, and looks each time; returns how many there are in the end. */
+    /** Repeatedly increases the quantity and reads it back. Returns the final quantity. */
     private int shop(String customer, AtomicBoolean open) {
         int count = 0;
         do {

@@ -9,9 +9,8 @@ import java.lang.annotation.Target;
 import org.springframework.boot.test.context.SpringBootTest;
 
 /**
- * The whole shop, with its own settings, on a cluster that is as new for each test; only that a busy build machine may
- * take longer for an answer than servers of production. Classes that say no more than this share the application and
- * the cluster.
+ * Starts the shop against a cluster that is reset for each test. Uses the production settings, with longer timeouts for
+ * busy build machines. Test classes that add no configuration share the context and the cluster.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

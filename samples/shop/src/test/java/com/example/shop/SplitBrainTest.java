@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** A master loses sight of all other nodes, while the shop still reaches it. */
+/** A master is partitioned from the other nodes, but the shop can still reach it. */
 @ShopTest
 class SplitBrainTest {
     private static final String KEY = Carts.key("alice");

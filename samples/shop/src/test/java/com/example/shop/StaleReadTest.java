@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.TestPropertySource;
 
-/** Somebody had the idea to take load off the masters by reading from replicas. */
+/** Reading from replicas can return stale data. */
 @ShopTest
 @TestPropertySource(properties = "spring.data.redis.lettuce.read-from=replica")
 class StaleReadTest {

@@ -22,7 +22,7 @@ import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** The same fail-over, with a client that somebody has set up by hand, and has told to look for new masters never. */
+/** A failover with a Lettuce client whose topology refresh is disabled. */
 @ShopTest
 @Tag("slow")
 class WithoutTopologyRefreshTest {
@@ -33,7 +33,7 @@ class WithoutTopologyRefreshTest {
         @Bean
         LettuceConnectionFactory connections(@Value("${spring.data.redis.cluster.nodes}") List<String> nodes) {
             ClusterTopologyRefreshOptions.Builder refresh = ClusterTopologyRefreshOptions.builder();
-            // Lettuce 6, which comes with Spring Boot 3.5, is so by itself; Lettuce 7 has to be told.
+            // This is the default in Lettuce 6 (Spring Boot 3.5). Lettuce 7 needs it set explicitly.
             if (!refresh.build().getAdaptiveRefreshTriggers().isEmpty()) {
                 refresh.disableAllAdaptiveRefreshTriggers();
             }
@@ -59,20 +59,20 @@ class WithoutTopologyRefreshTest {
 
     @Test
     void shouldGoOnAskingTheDeadMaster() {
-        cluster.await().untilAsserted(() -> carts.put("alice", "book", 1)); // 500 ms are little for a busy machine
+        cluster.await().untilAsserted(() -> carts.put("alice", "book", 1)); // a busy machine can exceed 500ms
         cluster.await().replicated();
         ClusterNode master = cluster.masterOf(KEY);
         master.crash();
         ClusterNode elected = cluster.await().fastForward().masterOf(KEY).isNot(master);
 
-        // The cluster is well and has the cart, but the shop does not get at it ..
+        // The cluster is healthy and has the cart, but the shop cannot read it.
         assertThat(elected.execute("HGET", KEY, "book")).isEqualTo("1");
         assertThatThrownBy(() -> carts.of("alice")).isInstanceOf(DataAccessException.class);
-        // .. for its client knows the nodes as they were when it started, and nothing makes it look again.
+        // The client still uses the topology that it loaded at startup.
         RedisClusterClient lettuce = (RedisClusterClient) connections.getRequiredNativeClient();
         assertThat(portOfMaster(lettuce)).isEqualTo(master.port());
 
-        lettuce.refreshPartitions(); // what the settings of the other tests have done from time to time
+        lettuce.refreshPartitions(); // periodic refresh does this in the other tests
         assertThat(portOfMaster(lettuce)).isEqualTo(elected.port());
         cluster.await().untilAsserted(() -> assertThat(carts.of("alice")).isEqualTo(Map.of("book", 1)));
     }

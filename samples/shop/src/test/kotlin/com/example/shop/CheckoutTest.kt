@@ -7,7 +7,7 @@ import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
 import org.springframework.beans.factory.annotation.Autowired
 
-/** Orders are made once. In Kotlin, which needs nothing else. */
+/** Tests checkout for duplicate orders. Kotlin needs no additional setup. */
 @ShopTest
 class CheckoutTest @Autowired constructor(
     private val carts: Carts,
@@ -30,7 +30,7 @@ class CheckoutTest @Autowired constructor(
 
         checkout.order("alice")
 
-        // Lettuce has sent it again: an order needs a number of its own, not just a lock.
+        // Lettuce resent the command. A lock does not prevent this; an order needs an idempotency key.
         assertThat(checkout.orders("alice")).containsExactly("{book=1}", "{book=1}")
     }
 }

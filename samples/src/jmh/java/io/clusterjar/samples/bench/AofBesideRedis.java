@@ -66,12 +66,12 @@ public final class AofBesideRedis {
                 log(port, "everysec");
                 new RedisBenchmark("set", List.of(), 16, 3 * keys, range(keys)).theirs(redis, port);
             }
-            time("load of the log, s", ports, port -> cli(port, "DEBUG", "LOADAOF"));
+            time("AOF load, s", ports, port -> cli(port, "DEBUG", "LOADAOF"));
             time("rewriting, s", ports, port -> {
                 cli(port, "BGREWRITEAOF");
                 awaitRewriting(port);
             });
-            time("load after it, s", ports, port -> cli(port, "DEBUG", "LOADAOF"));
+            time("load after rewrite, s", ports, port -> cli(port, "DEBUG", "LOADAOF"));
         } finally {
             for (RedisProcesses server : servers.values()) {
                 server.close();

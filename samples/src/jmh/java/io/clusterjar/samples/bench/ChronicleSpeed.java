@@ -48,7 +48,7 @@ public final class ChronicleSpeed {
                 Runtime.getRuntime().maxMemory() / GIGABYTE);
         try {
             fill(storage, values, valueBytes, directory);
-            open("after an end in order", storage, values, valueBytes, false);
+            open("after a clean shutdown", storage, values, valueBytes, false);
             open("after a crash", storage, values, valueBytes, true);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
@@ -80,12 +80,12 @@ public final class ChronicleSpeed {
             double reads = reads(redis, values, valueBytes);
             System.out.printf(
                     Locale.ROOT,
-                    "SET %.0f/s, GET %.0f/s; each takes %.0f bytes of heap%n",
+                    "SET %.0f/s, GET %.0f/s; per value: %.0f bytes of heap%n",
                     writes,
                     reads,
                     (UsedHeap.usedBytes() - before) / (double) values);
         }
-        System.out.printf(Locale.ROOT, "and %.0f bytes on disk, its log included%n", size(directory) / (double) values);
+        System.out.printf(Locale.ROOT, "and %.0f bytes on disk, including the AOF%n", size(directory) / (double) values);
     }
 
     /** Reads at random; what is read must be what was written. */
@@ -97,7 +97,7 @@ public final class ChronicleSpeed {
                 int number = random.nextInt(values);
                 Object value = client.executeBytes(bytes("GET"), bytes(key(number)));
                 if (!(value instanceof byte[] found) || !Arrays.equals(found, value(number, valueBytes))) {
-                    throw new IllegalStateException(key(number) + " is not what it was");
+                    throw new IllegalStateException(key(number) + " has an unexpected value");
                 }
             }
         }

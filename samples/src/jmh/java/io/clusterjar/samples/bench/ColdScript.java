@@ -18,7 +18,7 @@ public final class ColdScript {
             String answer = ColdStart.ask(redis.initialMaster().socketAddress(), REQUEST);
             System.out.println((System.nanoTime() - startNs) / 1e6);
             if (!answer.equals(":1")) {
-                throw new IllegalStateException("the script answered " + answer);
+                throw new IllegalStateException("Unexpected script reply: " + answer);
             }
         }
     }

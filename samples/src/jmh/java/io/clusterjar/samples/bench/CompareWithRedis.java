@@ -39,7 +39,7 @@ public final class CompareWithRedis {
     public static void main(String[] args) throws IOException, InterruptedException {
         boolean installed = RedisProcesses.isInstalled();
         if (!installed) {
-            System.out.println("no comparison with a real server: rows without one only");
+            System.out.println("redis-server is unavailable; measuring clusterjar only");
         }
         CompareWithRedis all = new CompareWithRedis(installed);
         System.out.printf(
@@ -48,7 +48,7 @@ public final class CompareWithRedis {
                 Runtime.version(),
                 Runtime.getRuntime().availableProcessors(),
                 load());
-        row("what", "clusterjar", "redis-server", "ratio or limit");
+        row("benchmark", "clusterjar", "redis-server", "ratio or limit");
         all.failover();
         all.coldStart();
         all.start();
@@ -82,7 +82,7 @@ public final class CompareWithRedis {
                 String answer = ColdStart.write(next.socketAddress(), "k");
                 waits[i] = (System.nanoTime() - startNs) / NS_PER_MS;
                 if (!answer.equals("+OK")) {
-                    throw new IllegalStateException("the new master answered " + answer);
+                    throw new IllegalStateException("Unexpected reply from the new master: " + answer);
                 }
                 old.restart();
                 cluster.await().fastForward().converged();
@@ -171,7 +171,7 @@ public final class CompareWithRedis {
             new java.net.ServerSocket(port).close();
         }
         row(
-                "left after close",
+                "leaked after close",
                 LoopThreads.all().size() + " threads, " + Math.max(0, openFiles() - files) + " files, 0 ports",
                 "",
                 "none");

@@ -32,7 +32,7 @@ public final class EvictionBesideRedis {
         if (!RedisProcesses.isInstalled()) {
             return;
         }
-        System.out.printf(Locale.ROOT, "%-16s%14s%16s%n", "hits in percent", "clusterjar", "redis-server");
+        System.out.printf(Locale.ROOT, "%-16s%14s%16s%n", "hit rate, %", "clusterjar", "redis-server");
         for (String policy : new String[] {"allkeys-lru", "allkeys-lfu", "allkeys-random"}) {
             try (RedisProcesses ours = new RedisProcesses();
                     RedisProcesses theirs = new RedisProcesses()) {

@@ -60,7 +60,7 @@ public final class ManyKeysBesideRedis {
             }
             System.out.printf(Locale.ROOT, "%d keys: us of CPU (k/s)%n%-24s", keys, "");
             servers.keySet().forEach(name -> System.out.printf(Locale.ROOT, "%22s", name));
-            System.out.println("   of the better");
+            System.out.println("   ratio to best");
             for (int pipeline : args.length > 2 ? new int[] {Integer.parseInt(args[2])} : new int[] {16, 1}) {
                 for (Map.Entry<String, List<String>> test : TESTS.entrySet()) {
                     if (args.length > 3 && !test.getKey().equals(args[3])) {

@@ -29,7 +29,7 @@ public final class MemoryBesideRedis {
     private enum Data {
         STRINGS("1 M strings, keys of 16, values of 20 bytes", MILLION, i -> words("SET", key(i), value(i))),
         COUNTERS("1 M counters, keys of 16 bytes", MILLION, i -> words("SET", key(i), "" + (MILLION + i))),
-        EXPIRING("1 M strings that expire", MILLION, i -> words("SET", key(i), value(i), "EX", "100000")),
+        EXPIRING("1 M strings with a TTL", MILLION, i -> words("SET", key(i), value(i), "EX", "100000")),
         HASH(
                 "a hash of 1 M fields, 13 and 10 bytes",
                 MILLION,
@@ -60,7 +60,7 @@ public final class MemoryBesideRedis {
     /** Prints the table; takes a minute. */
     public static void main(String[] args) throws IOException, InterruptedException {
         boolean installed = RedisProcesses.isInstalled();
-        System.out.printf(Locale.ROOT, "%-44s %12s %14s %8s%n", "bytes each", "clusterjar", "redis-server", "ratio");
+        System.out.printf(Locale.ROOT, "%-44s %12s %14s %8s%n", "bytes per item", "clusterjar", "redis-server", "ratio");
         for (Data data : args.length == 0 ? Data.values() : new Data[] {Data.valueOf(args[0])}) {
             double ours = ours(data) / data.count;
             double theirs = installed ? theirs(data) / data.count : Double.NaN;
@@ -113,14 +113,14 @@ public final class MemoryBesideRedis {
         int length = 0;
         for (int b = in.read(); b != '\n'; b = in.read()) {
             if (b < 0) {
-                throw new IOException("closed while loading " + data);
+                throw new IOException("Connection closed while loading " + data);
             }
             length = b >= '0' && b <= '9' ? length * 10 + b - '0' : length;
         }
         if (type == '$') {
             in.skipNBytes(length + 2L);
         } else if (type == '-') {
-            throw new IOException("an error while loading " + data);
+            throw new IOException("Error reply while loading " + data);
         }
     }
 

@@ -40,7 +40,7 @@ public final class MigrateBesideRedis {
             System.out.printf(
                     Locale.ROOT,
                     "%-24s%14.0f%16.0f%n",
-                    atOnce + " keys a command",
+                    atOnce + " keys per command",
                     rate(true, keys, atOnce),
                     rate(false, keys, atOnce));
         }
@@ -134,7 +134,7 @@ public final class MigrateBesideRedis {
         void expect(String wanted) throws IOException {
             String reply = read();
             if (!reply.equals(wanted)) {
-                throw new IOException("reply=" + reply + " is not " + wanted);
+                throw new IOException("reply=" + reply + ", expected " + wanted);
             }
         }
 

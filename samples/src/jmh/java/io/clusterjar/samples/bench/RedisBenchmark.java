@@ -80,7 +80,7 @@ record RedisBenchmark(String test, List<String> request, int pipeline, int reque
             last = Double.parseDouble(rates.group(1));
         }
         if (last == 0) {
-            throw new IllegalStateException("no rate in: " + output);
+            throw new IllegalStateException("No request rate in the redis-benchmark output: " + output);
         }
         return last;
     }

@@ -133,7 +133,7 @@ final class RedisProcesses implements AutoCloseable {
             }
             Thread.sleep(1);
         }
-        throw new IllegalStateException("port " + port + " never answered " + wanted);
+        throw new IllegalStateException("Timed out waiting for port " + port + " to reply with " + wanted);
     }
 
     /** CPU time that all have used. */

@@ -41,9 +41,9 @@ public final class SavingBesideRedis {
                 Locale.ROOT,
                 "%12s %16s %16s %16s %10s %14s%n",
                 "BGSAVE ms",
-                "longest wait ms",
-                "without it ms",
-                "more memory MB",
+                "max latency ms",
+                "baseline ms",
+                "extra memory MB",
                 "load ms",
                 "full sync ms");
         for (String binary : binaries) {
@@ -199,7 +199,7 @@ public final class SavingBesideRedis {
             for (int at = 0; at < text.length; ) {
                 int count = in.read(text, at, text.length - at);
                 if (count < 0) {
-                    throw new IOException(line + ": the connection ended");
+                    throw new IOException(line + ": connection closed");
                 }
                 at += count;
             }

@@ -79,13 +79,13 @@ public final class SimulationSpeed {
 
         /** One of {@code count} things took so long. */
         void each(String what, long count) {
-            print("%-44s %9.3f ms each, %9.3f ms of a core", what, wallMs() / count, processorMs() / count);
+            print("%-44s %9.3f ms each, %9.3f ms of CPU", what, wallMs() / count, processorMs() / count);
         }
 
         /** {@code seconds} of virtual time took so long. */
         void perSecond(String what, long seconds) {
             print(
-                    "%-44s %9.0f s a second, %7.0f s a second of a core",
+                    "%-44s %9.0f virtual s per second, %7.0f per CPU second",
                     what, seconds * 1000 / wallMs(), seconds * 1000 / processorMs());
         }
     }
@@ -101,7 +101,7 @@ public final class SimulationSpeed {
                 sixNodes().startStepped(seed).close();
             }
             if (round == WARM_UPS) {
-                watch.each("start of six nodes, and close", STARTS);
+                watch.each("start and close six nodes", STARTS);
             }
         }
     }
@@ -169,7 +169,7 @@ public final class SimulationSpeed {
         Watch watch = new Watch();
         SimulationResult result = splitBrain.seedRange(1, SEEDS).run();
         result.assertPassed();
-        watch.each(SEEDS + " seeds of a split brain, all checked, two threads", SEEDS);
+        watch.each(SEEDS + " seeds of a split brain, all invariants, two threads", SEEDS);
         print("%-44s %9.1f s for %s of virtual time", "", watch.wallMs() / 1000, result.simulated());
     }
 
@@ -200,7 +200,7 @@ public final class SimulationSpeed {
             cluster.clock().advance(Duration.ofSeconds(LARGE_SECONDS));
             boolean replaced = cluster.masterOfSlot(0) != old;
             print(
-                    "%-44s %9.1f s, %9.1f s of a core%s",
+                    "%-44s %9.1f s, %9.1f s of CPU%s",
                     2 * LARGE_MASTERS + " nodes, " + LARGE_SECONDS + " s with a failover",
                     minute.wallMs() / 1000,
                     minute.processorMs() / 1000,

@@ -23,7 +23,7 @@ public final class TlsBesideRedis {
 
     /** Measures everything, which takes about a minute. */
     public static void main(String[] args) throws IOException, InterruptedException {
-        System.out.printf(Locale.ROOT, "%-38s %-28s %-28s %s%n", "what", "clusterjar", "redis-server", "ratio");
+        System.out.printf(Locale.ROOT, "%-38s %-28s %-28s %s%n", "benchmark", "clusterjar", "redis-server", "ratio");
         if (RedisProcesses.isInstalled()) {
             benchmark(1, 100_000);
             benchmark(16, 400_000);

@@ -33,7 +33,7 @@ final class UsedHeap {
         try {
             System.gc();
             if (freed.remove(GIVE_UP_MS) == null) {
-                throw new IllegalStateException("no garbage is collected: is -XX:+DisableExplicitGC set?");
+                throw new IllegalStateException("System.gc() had no effect; remove -XX:+DisableExplicitGC");
             }
         } finally {
             Reference.reachabilityFence(probe);
