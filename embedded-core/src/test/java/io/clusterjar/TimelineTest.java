@@ -138,8 +138,8 @@ class TimelineTest {
             cluster.clock().advance(Duration.ofMillis(10));
 
             assertThat(cluster.timeline().ascii(120))
-                    .containsPattern(" node-1: clock skewed by 18000000 ms")
-                    .containsPattern(" node-2 node-3: clock skewed by -3600000 ms")
+                    .containsPattern(" node-1: clock skewed by 18000000ms")
+                    .containsPattern(" node-2 node-3: clock skewed by -3600000ms")
                     .containsPattern(
                             " node-4: is a master, epoch " + cluster.node(3).configEpoch())
                     .containsPattern(
@@ -164,7 +164,7 @@ class TimelineTest {
                             + "\"operation\":\"SET a \\\\\"b\\\\\" -> timed out\"".replace(">", "\\\\u003e"))
                     .contains("\"kind\":\"note\",\"lane\":\"z1\",\"note\":\"gives up\"");
             assertThat(cluster.timeline().ascii(120))
-                    .contains("z1: SET a \"b\" -> timed out (1500 ms, outcome unknown)");
+                    .contains("z1: SET a \"b\" -> timed out (1500ms, outcome unknown)");
             assertThatThrownBy(() -> cluster.timeline().client("node-1"))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("name=node-1");

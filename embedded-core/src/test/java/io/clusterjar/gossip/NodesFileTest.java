@@ -62,14 +62,14 @@ class NodesFileTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'x 1:1@2 master - 0 0 0 connected',1,0,no node id: x",
-        "'ID 1:1@2 master - 0 0 0',1,0,'a node needs 8 fields, there are 7'",
+        "'x 1:1@2 master - 0 0 0 connected',1,0,invalid node ID: x",
+        "'ID 1:1@2 master - 0 0 0',1,0,'expected at least 8 fields, found 7'",
         "'ID 1:1@2 strange - 0 0 0 connected',1,0,unknown flag strange",
         "'ID 1:1@2,h,what=1 master - 0 0 0 connected',1,0,unknown field what=1",
         "'ID 1:1@2,h,nodename=a|b master - 0 0 0 connected',1,0,character not allowed in nodename=a|b",
-        "'ID 1:1@2 master - 0 0 0 connected 16384',1,0,no slot: 16384",
-        "'ID 1:99999@2 master - 0 0 0 connected',1,0,no port: 99999",
-        "'ID 1:1@2 master - x 0 0 connected',1,0,no number: x",
+        "'ID 1:1@2 master - 0 0 0 connected 16384',1,0,invalid slot: 16384",
+        "'ID 1:99999@2 master - 0 0 0 connected',1,0,invalid port: 99999",
+        "'ID 1:1@2 master - x 0 0 connected',1,0,invalid number: x",
         "'ID 1:1@2 master - 0 0 0 connected',1,0,no node is flagged myself",
         "'vars currentEpoch',1,0,vars has a name without a value"
     })

@@ -12,6 +12,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Transaction;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
@@ -114,8 +115,10 @@ final class Courier implements AutoCloseable {
     /** Logs a delivery failure unless it repeats the previous one. */
     private void refused(String what, RuntimeException refusal) {
         String reason = String.valueOf(refusal.getMessage());
-        if (!reason.equals(told)) {
-            told = reason;
+        // Connection errors vary during one outage, so they count as the same failure.
+        String failure = refusal instanceof JedisConnectionException ? what : reason;
+        if (!failure.equals(told)) {
+            told = failure;
             LOG.log(Level.WARNING, target + ": " + what + ", will retry: " + reason);
         }
     }

@@ -34,8 +34,7 @@ final class Failover {
 
     /** Runs with healthy replication, then with replication cut. Returns true if both results are as expected. */
     static boolean tell(PrintStream out) {
-        out.println(
-                "FAILOVER. Shows which acknowledged writes survive when a master crashes.");
+        out.println("FAILOVER. Shows which acknowledged writes survive when a master crashes.");
         out.println("Three masters have one replica each, and the node timeout is 15s. A client increments 100");
         out.println("counters and checks every value that it reads. Times are cluster time since the start.");
         out.println();
@@ -53,9 +52,7 @@ final class Failover {
                 && replicated.findings().lost() == 0
                 && cut.findings().lost() > 0;
         out.println(
-                asExpected
-                        ? "  A failover loses only the writes that had not reached the replica."
-                        : Story.UNEXPECTED);
+                asExpected ? "  A failover loses only the writes that had not reached the replica." : Story.UNEXPECTED);
         return asExpected;
     }
 

@@ -50,7 +50,7 @@ final class Graduate {
     static boolean tell(String binary, PrintStream out) {
         out.printf(
                 "GRADUATE. Shows a live migration from an embedded cluster to real servers.%n"
- + "%d masters move from this JVM to %s while %d threads increment counters.%n%n",
+                        + "%d masters move from this JVM to %s while %d threads increment counters.%n%n",
                 MASTERS, binary, WRITERS);
         Outcome outcome = play(binary, out);
         ConsistencyChecker.Findings found = outcome.findings();

@@ -89,8 +89,7 @@ public final class Main {
 
     private static int dispatch(List<String> args, PrintStream out, CountDownLatch interrupted) {
         if (args.isEmpty()) {
-            throw new UsageException(
-                    "missing command; use one of " + COMMANDS + ", or --help");
+            throw new UsageException("missing command; use one of " + COMMANDS + ", or --help");
         }
         String command = args.get(0);
         List<String> options = args.subList(1, args.size());
@@ -141,7 +140,8 @@ public final class Main {
             }
             case "edge" -> {
                 if (options.size() != 2 || !isServer(options.get(1))) {
-                    throw new UsageException("edge requires a directory and HOST:PORT, for example: edge box-1 127.0.0.1:6379");
+                    throw new UsageException(
+                            "edge requires a directory and HOST:PORT, for example: edge box-1 127.0.0.1:6379");
                 }
                 Edge.serve(Path.of(options.get(0)), HostAndPort.from(options.get(1)), out, interrupted);
                 yield OK;
@@ -150,9 +150,7 @@ public final class Main {
                 Serve.serve(ServeOptions.parse(options), out, interrupted);
                 yield OK;
             }
-            default ->
-                throw new UsageException(
-                        "unknown command " + command + "; use one of " + COMMANDS);
+            default -> throw new UsageException("unknown command " + command + "; use one of " + COMMANDS);
         };
     }
 

@@ -74,7 +74,8 @@ final class RedisProcesses implements AutoCloseable {
             } catch (JedisConnectionException e) {
                 if (!processes.get(index).isAlive() || System.nanoTime() - endNs > 0) {
                     Path log = directory.resolve(ports.get(index) + "/log");
-                    throw new UsageException("the server on port " + ports.get(index) + " did not start; its log: " + Files.readString(log));
+                    throw new UsageException("the server on port " + ports.get(index) + " did not start; its log: "
+                            + Files.readString(log));
                 }
                 Thread.sleep(PAUSE_MS);
             }

@@ -42,7 +42,7 @@ final class Resharding {
     static boolean tell(PrintStream out) {
         out.printf(
                 "RESHARDING. Shows that a cluster client keeps working during a slot migration.%n"
- + "%d slots move from one master to another while %d threads increment counters.%n",
+                        + "%d slots move from one master to another while %d threads increment counters.%n",
                 SLOTS, WRITERS);
         out.println("Times are cluster time since the start.");
         out.println();
@@ -57,9 +57,7 @@ final class Resharding {
                 "  %d keys moved; the client followed %d ASK and %d MOVED redirects.%n",
                 outcome.keysMoved(), outcome.asked(), outcome.moved());
         out.println(
-                outcome.asExpected()
-                        ? "  No write was lost, and the application saw no errors."
-                        : Story.UNEXPECTED);
+                outcome.asExpected() ? "  No write was lost, and the application saw no errors." : Story.UNEXPECTED);
         return outcome.asExpected();
     }
 

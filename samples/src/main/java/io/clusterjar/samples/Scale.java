@@ -65,7 +65,10 @@ final class Scale {
         boolean asExpected = points.stream().allMatch(Scale::isAsPromised);
         out.printf("%nPlots: %s%n%nVERDICT%n", page.toAbsolutePath());
         out.println(
- asExpected ? "  At every size, detection took at most " + Story.seconds(ScalePoint.promisedDetection()) + " and failover at most " + Story.seconds(ScalePoint.promisedFailOver()) + "." : Story.UNEXPECTED);
+                asExpected
+                        ? "  At every size, detection took at most " + Story.seconds(ScalePoint.promisedDetection())
+                                + " and failover at most " + Story.seconds(ScalePoint.promisedFailOver()) + "."
+                        : Story.UNEXPECTED);
         return asExpected;
     }
 
@@ -114,7 +117,8 @@ final class Scale {
                 .mapToLong(line ->
                         Long.parseLong(line.substring(line.indexOf(':') + 1).trim()))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("CLUSTER INFO has no cluster_stats_messages_sent: " + info));
+                .orElseThrow(
+                        () -> new IllegalStateException("CLUSTER INFO has no cluster_stats_messages_sent: " + info));
     }
 
     /** Isolates a tenth of the nodes until they are failed over, then measures convergence after healing. */
@@ -141,7 +145,8 @@ final class Scale {
         Instant end = from.plus(LIMIT);
         while (!condition.getAsBoolean()) {
             if (cluster.clock().now().isAfter(end)) {
-                throw new IllegalStateException("Timed out after " + LIMIT.toMinutes() + "m waiting for the cluster to recover\n" + cluster.describe());
+                throw new IllegalStateException("Timed out after " + LIMIT.toMinutes()
+                        + "m waiting for the cluster to recover\n" + cluster.describe());
             }
             cluster.clock().advance(STEP);
         }

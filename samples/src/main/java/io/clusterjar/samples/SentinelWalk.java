@@ -29,7 +29,7 @@ final class SentinelWalk {
             Story story = new Story(out, redis.clock());
             List<ClusterNode> nodes = redis.nodes();
             redis.listen((sentinel, event, message) -> explain(event, subject(nodes, message))
-.ifPresent(text -> story.say("%s %s [%s]", sentinel, text, event)));
+                    .ifPresent(text -> story.say("%s %s [%s]", sentinel, text, event)));
             ClusterNode old = redis.masterNamed("mymaster");
             story.say("%s, the master, crashes.", old.name());
             old.crash();

@@ -80,7 +80,9 @@ final class Serve {
             throw new UsageException(
                     e.getCause() instanceof AwaitTimeoutException
                             ? "the nodes did not converge with this configuration: " + why
-                            : why.toLowerCase(Locale.ROOT).contains("cannot listen on") ? why + "; choose other ports with --port" : why);
+                            : why.toLowerCase(Locale.ROOT).contains("cannot listen on")
+                                    ? why + "; choose other ports with --port"
+                                    : why);
         }
     }
 

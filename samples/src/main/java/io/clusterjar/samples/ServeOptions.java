@@ -113,15 +113,15 @@ record ServeOptions(
                 case "--directory" -> directory = Path.of(value(option, words));
                 case "--restart" -> restartSeconds = number(option, words, 1);
                 default ->
-                    throw new UsageException("serve has no option " + option + "; valid options: " + String.join(", ", KNOWN));
+                    throw new UsageException(
+                            "serve has no option " + option + "; valid options: " + String.join(", ", KNOWN));
             }
         }
         if (standalone && masters != null) {
             throw new UsageException("--standalone runs one master; remove --masters");
         }
         if (!sentinel.isEmpty() && (standalone || masters != null)) {
-            throw new UsageException(
-                    "--sentinel defines the masters; remove --masters and --standalone");
+            throw new UsageException("--sentinel defines the masters; remove --masters and --standalone");
         }
         if (twemproxy != null && (standalone || masters != null || !sentinel.isEmpty() || predixy != null)) {
             throw new UsageException("--twemproxy takes the masters from its file; remove "

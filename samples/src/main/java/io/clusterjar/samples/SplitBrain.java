@@ -105,7 +105,7 @@ final class SplitBrain {
         out.println(
                 asExpected
                         ? "  Exactly the writes to the isolated master were lost."
- + " min-replicas-to-write limits the loss but does not prevent it."
+                                + " min-replicas-to-write limits the loss but does not prevent it."
                         : Story.UNEXPECTED);
         return asExpected;
     }
@@ -131,7 +131,8 @@ final class SplitBrain {
 
     private static Outcome play(int minReplicasToWrite, PrintStream out, Consumer<Timeline> finished) {
         try (var cluster = EmbeddedCluster.builder()
-                .name("split brain").masters(3)
+                .name("split brain")
+                .masters(3)
                 .replicas(1)
                 .minReplicasToWrite(minReplicasToWrite)
                 .seed(1)
@@ -210,7 +211,9 @@ final class SplitBrain {
             story.say("client-a: SET %s -> %s", key, answer);
             story.say("node-2 now rejects writes. It acknowledged %d while isolated.", writtenAfterCut.size());
         } else if (writtenAfterCut.size() == 1) {
-            story.say("client-a: SET %s -> OK (node-2 has not noticed; one write follows every %dms)", key, STEP.toMillis());
+            story.say(
+                    "client-a: SET %s -> OK (node-2 has not noticed; one write follows every %dms)",
+                    key, STEP.toMillis());
         }
     }
 
@@ -246,9 +249,7 @@ final class SplitBrain {
                 written++;
             }
         }
-        story.say(
-                "client-a is redirected to node-5: %d of %d writes succeed.",
-                written, WRITES_AFTER_HEALING);
+        story.say("client-a is redirected to node-5: %d of %d writes succeed.", written, WRITES_AFTER_HEALING);
     }
 
     private Outcome count(RedisClusterClient m) {
@@ -258,7 +259,7 @@ final class SplitBrain {
         }
         story.say(
                 "Surviving writes: %2$d of %1$d before the partition, %4$d of %3$d to the isolated node-2,"
- + " %6$d of %5$d to node-5.",
+                        + " %6$d of %5$d to node-5.",
                 writtenBeforeCut.size(),
                 kept(writtenBeforeCut, lost),
                 writtenAfterCut.size(),
@@ -269,7 +270,8 @@ final class SplitBrain {
             cluster.timeline().violation(lost.size() + " acknowledged writes lost", b);
         }
         if (stoppedAfter == null || electedAfter == null) {
-            throw new IllegalStateException("node-2 never rejected a write, or node-5 was never promoted\n" + cluster.describe());
+            throw new IllegalStateException(
+                    "node-2 never rejected a write, or node-5 was never promoted\n" + cluster.describe());
         }
         return new Outcome(
                 writtenAfterCut.size(),

@@ -59,8 +59,12 @@ final class SplitBrainTimeline {
                 .startStepped(SEED)) {
             Outcome outcome = new SplitBrainTimeline(cluster).playTo(page);
             out.print(cluster.timeline().ascii(130));
-            out.printf("%nTimeline: %s (and .jsonl)%n%nVERDICT%n", outcome.page().toAbsolutePath());
-            out.println(outcome.asExpected() ? "  All " + outcome.lost() + " writes that node-2 acknowledged while isolated were lost." : Story.UNEXPECTED);
+            out.printf(
+                    "%nTimeline: %s (and .jsonl)%n%nVERDICT%n", outcome.page().toAbsolutePath());
+            out.println(
+                    outcome.asExpected()
+                            ? "  All " + outcome.lost() + " writes that node-2 acknowledged while isolated were lost."
+                            : Story.UNEXPECTED);
             return outcome.asExpected();
         }
     }

@@ -62,7 +62,9 @@ class EdgeTest {
         }
 
         void awaitOutput(String text) {
-            assertThat(lines.lines().anyMatch(line -> line.contains(text))).as(text).isTrue();
+            assertThat(lines.lines().anyMatch(line -> line.contains(text)))
+                    .as(text)
+                    .isTrue();
         }
 
         void tell(int number) {

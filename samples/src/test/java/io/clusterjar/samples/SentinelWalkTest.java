@@ -14,14 +14,14 @@ class SentinelWalkTest {
         assertThat(printed.text())
                 .containsSubsequence(
                         "SENTINEL. Shows",
-"node-1, the master, crashes",
-"node-1 and marks it as subjectively down [+sdown]",
-"node-1 as objectively down [+odown]",
-"+vote-for-leader",
-"+elected-leader",
-"+promoted-slave",
-"+switch-master",
-"node-1 has restarted and is a replica",
-"VERDICT");
+                        "node-1, the master, crashes",
+                        "node-1 and marks it as subjectively down [+sdown]",
+                        "node-1 as objectively down [+odown]",
+                        "+vote-for-leader",
+                        "+elected-leader",
+                        "+promoted-slave",
+                        "+switch-master",
+                        "node-1 has restarted and is a replica",
+                        "VERDICT");
     }
 }

@@ -24,7 +24,9 @@ class SplitBrainTimelineTest {
                 new CountDownLatch(0));
 
         assertThat(status).isEqualTo(Main.OK);
-        assertThat(out.text()).contains("is elected master", "VIOLATION: ").contains("run.html (and .jsonl)", "VERDICT");
+        assertThat(out.text())
+                .contains("is elected master", "VIOLATION: ")
+                .contains("run.html (and .jsonl)", "VERDICT");
         assertThat(Files.readString(directory.resolve("run.html"))).startsWith("<!DOCTYPE html>");
         assertThat(Files.readString(directory.resolve("run.jsonl"))).contains("acknowledged writes lost");
     }

@@ -35,8 +35,7 @@ public class Carts {
 
     /** Sets the absolute quantity, which makes a retry idempotent. */
     public void put(String customer, String good, int count) {
-        hashes.delete(
-                taken(customer), good); // outside the script: a slot migration can separate the two keys
+        hashes.delete(taken(customer), good); // outside the script: a slot migration can separate the two keys
         redis.execute(PUT, List.of(key(customer)), good, Integer.toString(count), Long.toString(KEPT.toMillis()));
     }
 

@@ -85,7 +85,8 @@ public final class ChronicleSpeed {
                     reads,
                     (UsedHeap.usedBytes() - before) / (double) values);
         }
-        System.out.printf(Locale.ROOT, "and %.0f bytes on disk, including the AOF%n", size(directory) / (double) values);
+        System.out.printf(
+                Locale.ROOT, "and %.0f bytes on disk, including the AOF%n", size(directory) / (double) values);
     }
 
     /** Reads at random; what is read must be what was written. */

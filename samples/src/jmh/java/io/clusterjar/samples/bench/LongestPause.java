@@ -63,7 +63,7 @@ public final class LongestPause {
             System.out.printf(
                     Locale.ROOT,
                     "%s keys; longest GC pause while loading %d ms (of %d), afterwards %d ms (of %d);"
- + " commands over 2 ms: %s%n",
+                            + " commands over 2 ms: %s%n",
                     node.execute("DBSIZE"),
                     growingMs,
                     growing,
@@ -111,7 +111,12 @@ public final class LongestPause {
                 longestNs = Math.max(longestNs, nowNs - beforeNs);
                 beforeNs = nowNs;
             }
-            System.out.printf(Locale.ROOT, "%s: longest event-loop iteration %.2f ms of CPU (of %d)%n", name, longestNs / 1e6, count);
+            System.out.printf(
+                    Locale.ROOT,
+                    "%s: longest event-loop iteration %.2f ms of CPU (of %d)%n",
+                    name,
+                    longestNs / 1e6,
+                    count);
         }
 
         @Override

@@ -60,7 +60,8 @@ public final class MemoryBesideRedis {
     /** Prints the table; takes a minute. */
     public static void main(String[] args) throws IOException, InterruptedException {
         boolean installed = RedisProcesses.isInstalled();
-        System.out.printf(Locale.ROOT, "%-44s %12s %14s %8s%n", "bytes per item", "clusterjar", "redis-server", "ratio");
+        System.out.printf(
+                Locale.ROOT, "%-44s %12s %14s %8s%n", "bytes per item", "clusterjar", "redis-server", "ratio");
         for (Data data : args.length == 0 ? Data.values() : new Data[] {Data.valueOf(args[0])}) {
             double ours = ours(data) / data.count;
             double theirs = installed ? theirs(data) / data.count : Double.NaN;

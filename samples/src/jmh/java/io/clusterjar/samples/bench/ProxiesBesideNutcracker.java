@@ -38,7 +38,12 @@ public final class ProxiesBesideNutcracker {
             int port = RedisProcesses.freePort();
             real.startNutcracker(port, file(port, lines));
             System.out.printf(
-                    Locale.ROOT, "%-38s %-28s %-28s %s%n", "benchmark", "clusterjar", "nutcracker", "rate ratio, CPU ratio");
+                    Locale.ROOT,
+                    "%-38s %-28s %-28s %s%n",
+                    "benchmark",
+                    "clusterjar",
+                    "nutcracker",
+                    "rate ratio, CPU ratio");
             compare(1, 100_000, ours, real, port);
             compare(16, 500_000, ours, real, port);
         }
