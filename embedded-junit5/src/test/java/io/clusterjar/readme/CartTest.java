@@ -26,7 +26,8 @@ class CartTest {
 
     @Test
     void shouldExpireTheCart(EmbeddedCluster cluster, RedisClusterClient jedis) {
-        jedis.setex("cart:42", 60, "book");
+        jedis.set("cart:42", "book");
+        jedis.expire("cart:42", 60);
         cluster.clock().advance(Duration.ofSeconds(61));
         assertNull(jedis.get("cart:42"));
     }
