@@ -1,12 +1,11 @@
 /**
- * A Redis Cluster for JUnit tests, by annotation or field, and for AssertJ.
+ * JUnit and AssertJ support for clusterjar. Start with {@link io.clusterjar.junit5}.
  *
- * <p>{@link io.clusterjar.junit5} is where to begin. Clients and AssertJ are there when the user's own module requires
- * them; Jedis has no descriptor, so {@code org.slf4j} and {@code org.apache.commons.pool2}, which it needs, are to be
- * required beside it.
+ * <p>Your module must require AssertJ and the client libraries that it uses. Jedis has no module descriptor, so also
+ * require its dependencies {@code org.slf4j} and {@code org.apache.commons.pool2}.
  */
 @SuppressWarnings({"module", "requires-automatic", "requires-transitive-automatic"
-}) // clients have names, but no descriptors
+}) // The clients are automatic modules.
 module io.clusterjar.junit5 {
     requires transitive io.clusterjar.core;
     requires transitive org.junit.jupiter.api;
@@ -24,5 +23,5 @@ module io.clusterjar.junit5 {
     exports io.clusterjar.junit5;
 
     opens io.clusterjar.junit5 to
-            org.junit.platform.commons; // which makes what annotations name
+            org.junit.platform.commons; // JUnit instantiates the classes named in annotations.
 }

@@ -23,7 +23,7 @@ public final class AttributeText {
         Matcher matcher = DURATION.matcher(text.strip());
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    name + "=\"" + text + "\" is not a number and ms, s, m or h, as in \"500ms\" or \"15s\"");
+                    name + "=\"" + text + "\" must be a number followed by ms, s, m or h, such as \"500ms\" or \"15s\"");
         }
         long count = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {
@@ -47,14 +47,14 @@ public final class AttributeText {
             int equals = line.indexOf('=');
             String name = line.substring(0, Math.max(0, equals)).strip().toLowerCase(Locale.ROOT);
             if (name.isEmpty()) {
-                throw new IllegalArgumentException("config=\"" + line + "\" is not of the form \"name=value\"");
+                throw new IllegalArgumentException("config=\"" + line + "\" must have the form \"name=value\"");
             }
             String value = line.substring(equals + 1).strip();
             String before = parameters.put(name, value);
             if (before != null && (name.equals("user") || name.equals("rename-command"))) {
                 parameters.put(name, before + "\n" + value);
             } else if (before != null) {
-                throw new IllegalArgumentException("config names " + name + " twice");
+                throw new IllegalArgumentException("config sets " + name + " twice");
             }
         }
         return parameters;

@@ -180,7 +180,7 @@ public sealed interface DeclaredDeployment {
 
     private static void checkReplicas(int replicas) {
         if (replicas < 0) {
-            throw new IllegalArgumentException("replicas=" + replicas + " is not 0 or more");
+            throw new IllegalArgumentException("replicas=" + replicas + " must be at least 0");
         }
     }
 

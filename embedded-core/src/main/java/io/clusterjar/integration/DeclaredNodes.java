@@ -40,7 +40,7 @@ public record DeclaredNodes(
     public static DeclaredNodes of(int minReplicasToWrite, String[] config, String password, int[] ports) {
         Map<String, String> parameters = AttributeText.parameters(config);
         if (!password.isEmpty() && parameters.containsKey(PASSWORD)) {
-            throw new IllegalArgumentException("password is said twice, by itself and by " + PASSWORD + " in config");
+            throw new IllegalArgumentException("password and " + PASSWORD + " in config are both set; remove one");
         }
         return new DeclaredNodes(
                 minReplicasToWrite,
@@ -69,7 +69,7 @@ public record DeclaredNodes(
      */
     public DeclaredNodes engine(NodeEngine... wanted) {
         if (wanted.length > 1) {
-            throw new IllegalArgumentException("engine=" + Arrays.toString(wanted) + " names more than one");
+            throw new IllegalArgumentException("engine=" + Arrays.toString(wanted) + " must contain at most one engine");
         }
         NodeEngine one = wanted.length == 0 ? null : wanted[0];
         return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, one);

@@ -8,7 +8,10 @@ import java.util.Arrays;
  */
 public final class DeploymentState extends RuntimeException {
     /** How its message begins. */
-    public static final String TITLE = "when the test failed, Redis stood so:";
+    public static final String TITLE = "Redis state at test failure:";
+
+    /** The heading of the state in the messages of the AssertJ assertions, which contain no timeline. */
+    public static final String ASSERTION_TITLE = "Redis state at assertion failure:";
 
     private static final long serialVersionUID = 1L;
 

@@ -7,10 +7,11 @@ import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assertions about clusters and standalone deployments alike. Each looks at how things stand now.
+ * Base class for assertions on a deployment. Each assertion checks the current state and does not wait.
  *
- * @param <SELF> the assertions' own type
- * @param <ACTUAL> what they are about
+ * @param <SELF> the type of the assertion class
+ * @param <ACTUAL> the type of the deployment
+ * @since 0.1.0
  */
 public abstract class AbstractDeploymentAssert<
                 SELF extends AbstractDeploymentAssert<SELF, ACTUAL>, ACTUAL extends RedisDeployment>
@@ -24,22 +25,22 @@ public abstract class AbstractDeploymentAssert<
         holds(
                 checked().nodes().stream().anyMatch(ClusterNode::isRunning),
                 "a running node, but all are down or paused");
-        return holds(checked().isReplicated(), "every running replica to have all that its master has");
+        return holds(checked().isReplicated(), "every running replica to have caught up with its master");
     }
 
-    /** Nothing is broken: the network is whole, and every node runs, on a sound disk and with a right clock. */
+    /** Verifies that no network, node, disk, clock or request fault is active. */
     public SELF hasNoFaults() {
         List<String> faults = checked().faults();
         return holds(faults.isEmpty(), "no faults, but there are " + faults);
     }
 
-    /** So many running nodes hold themselves for masters. */
+    /** Verifies that exactly {@code count} running nodes have the master role. */
     public SELF hasMasters(int count) {
         List<ClusterNode> masters = checked().masters();
         return holds(masters.size() == count, count + " masters, but there are " + masters);
     }
 
-    /** So many running nodes hold themselves for replicas. */
+    /** Verifies that exactly {@code count} running nodes have the replica role. */
     public SELF hasReplicas(int count) {
         List<ClusterNode> replicas = checked().replicas();
         return holds(replicas.size() == count, count + " replicas, but there are " + replicas);
@@ -50,7 +51,7 @@ public abstract class AbstractDeploymentAssert<
         return actual;
     }
 
-    /** Fails unless {@code condition} holds; {@code expected} goes on a message that begins "Expecting". */
+    /** Fails with the message "Expecting" and {@code expected} unless {@code condition} is true. */
     final SELF holds(boolean condition, String expected) {
         if (!condition) {
             failWithMessage("%s", FailureMessage.expecting(expected, checked()));

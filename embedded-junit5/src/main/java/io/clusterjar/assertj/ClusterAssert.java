@@ -7,17 +7,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Assertions about a cluster. Each looks at how things stand now, and waits for nothing. */
+/**
+ * Assertions on a cluster. Each assertion checks the current state and does not wait.
+ *
+ * @since 0.1.0
+ */
 public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, EmbeddedCluster> {
-    /** Makes the assertions about nodes that this leads to; soft ones when this is soft. */
+    /** Creates chained assertions. Replaced for soft assertions. */
     Function<@Nullable ClusterNode, NodeAssert> nodes = NodeAssert::new;
 
-    /** About {@code actual}. */
+    /** Creates assertions on {@code actual}. */
     public ClusterAssert(@Nullable EmbeddedCluster actual) {
         super(actual, ClusterAssert.class);
     }
 
-    /** Every running node says {@code cluster_state:ok}, and one does run. */
+    /** Verifies that at least one node is running and that every running node reports {@code cluster_state:ok}. */
     public ClusterAssert isClusterOk() {
         List<ClusterNode> running =
                 checked().nodes().stream().filter(ClusterNode::isRunning).toList();
@@ -26,26 +30,33 @@ public class ClusterAssert extends AbstractDeploymentAssert<ClusterAssert, Embed
         return holds(
                 !running.isEmpty() && others.isEmpty(),
                 "cluster_state:ok on every running node, but "
-                        + (running.isEmpty() ? "none runs" : "it is fail on " + others));
+                        + (running.isEmpty() ? "no node is running" : "it is fail on " + others));
     }
 
     /**
-     * The cluster is whole: all running nodes agree on the owner of every slot, say {@code cluster_state:ok}, and
-     * suspect no running node; no slot is open, no failover is pending, and replicas have all that their masters have.
+     * Verifies that the cluster has converged. All running nodes must agree on the slot owners, report
+     * {@code cluster_state:ok} and suspect no running node. No slot migration or failover may be pending, and all
+     * replicas must have caught up.
      */
     public ClusterAssert hasConverged() {
-        return holds(checked().isConverged(), "all nodes to agree, and replicas to have all that their masters have");
+        return holds(checked().isConverged(), "all nodes to agree, and replicas to have caught up with their masters");
     }
 
     /**
-     * Goes on with the master of the slot that {@code key} is in, as {@link EmbeddedCluster#masterOf} finds it; with
-     * null when the slot is nobody's, so that whatever is asserted of it fails.
+     * Returns assertions on the master that owns the slot of {@code key}. If the slot has no owner, the actual value is
+     * null and subsequent assertions fail.
+     *
+     * @see EmbeddedCluster#masterOf
      */
     public NodeAssert masterOf(String key) {
         return found("master of \"" + key + "\"", () -> checked().masterOf(key));
     }
 
-    /** As {@link #masterOf}, for a slot, 0 to 16383. */
+    /**
+     * Returns assertions on the master that owns a slot, like {@link #masterOf}.
+     *
+     * @param slot 0 to 16383
+     */
     public NodeAssert masterOfSlot(int slot) {
         return found("master of slot " + slot, () -> checked().masterOfSlot(slot));
     }

@@ -6,27 +6,34 @@ import io.clusterjar.EmbeddedRedis;
 import io.clusterjar.Journal;
 import org.jspecify.annotations.Nullable;
 
-/** Where assertions about clusters begin: {@code assertThat(cluster)}, {@code assertThat(node)}, {@code
- * assertThat(journal)}. */
+/**
+ * The entry point for AssertJ assertions on deployments, nodes and journals.
+ *
+ * <pre>{@code
+ * assertThat(cluster).hasConverged().masterOf("cart:42").hasKey("cart:42");
+ * }</pre>
+ *
+ * @since 0.1.0
+ */
 public final class ClusterAssertions {
     private ClusterAssertions() {}
 
-    /** Assertions about a cluster. */
+    /** Returns assertions on a cluster. */
     public static ClusterAssert assertThat(@Nullable EmbeddedCluster actual) {
         return new ClusterAssert(actual);
     }
 
-    /** Assertions about a standalone deployment. */
+    /** Assertions on a standalone deployment. */
     public static RedisAssert assertThat(@Nullable EmbeddedRedis actual) {
         return new RedisAssert(actual);
     }
 
-    /** Assertions about a node. */
+    /** Returns assertions on a node. */
     public static NodeAssert assertThat(@Nullable ClusterNode actual) {
         return new NodeAssert(actual);
     }
 
-    /** Assertions about what clients asked the nodes. */
+    /** Returns assertions on the requests recorded in a journal. */
     public static JournalAssert assertThat(@Nullable Journal actual) {
         return new JournalAssert(actual);
     }

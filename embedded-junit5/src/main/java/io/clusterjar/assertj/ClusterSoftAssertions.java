@@ -8,7 +8,8 @@ import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * AssertJ's soft assertions, and ours: all are looked at, and {@code assertAll()} tells what failed.
+ * AssertJ soft assertions with support for deployments, nodes and journals. {@code assertAll()} reports all collected
+ * failures.
  *
  * <pre>{@code
  * ClusterSoftAssertions softly = new ClusterSoftAssertions();
@@ -17,29 +18,31 @@ import org.jspecify.annotations.Nullable;
  * softly.assertThat(jedis.get("cart:42")).isEqualTo("book");
  * softly.assertAll();
  * }</pre>
+ *
+ * @since 0.1.0
  */
 public class ClusterSoftAssertions extends SoftAssertions {
-    /** Nothing has failed yet. */
+    /** Creates an instance with no collected failures. */
     public ClusterSoftAssertions() {}
 
-    /** Assertions about a cluster. */
+    /** Returns assertions on a cluster. */
     public ClusterAssert assertThat(@Nullable EmbeddedCluster actual) {
         ClusterAssert soft = proxy(ClusterAssert.class, EmbeddedCluster.class, actual);
         soft.nodes = this::assertThat;
         return soft;
     }
 
-    /** Assertions about a standalone deployment. */
+    /** Assertions on a standalone deployment. */
     public RedisAssert assertThat(@Nullable EmbeddedRedis actual) {
         return proxy(RedisAssert.class, EmbeddedRedis.class, actual);
     }
 
-    /** Assertions about a node. */
+    /** Returns assertions on a node. */
     public NodeAssert assertThat(@Nullable ClusterNode actual) {
         return proxy(NodeAssert.class, ClusterNode.class, actual);
     }
 
-    /** Assertions about what clients asked the nodes. */
+    /** Returns assertions on the requests recorded in a journal. */
     public JournalAssert assertThat(@Nullable Journal actual) {
         JournalAssert soft = proxy(JournalAssert.class, Journal.class, actual);
         soft.requests = journal -> proxy(RequestsAssert.class, Journal.class, journal);

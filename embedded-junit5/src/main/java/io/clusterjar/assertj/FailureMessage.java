@@ -1,13 +1,13 @@
 package io.clusterjar.assertj;
 
 import io.clusterjar.RedisDeployment;
+import io.clusterjar.integration.DeploymentState;
 
-/** What failed assertions say. */
+/** Formats assertion failure messages. */
 final class FailureMessage {
     private FailureMessage() {}
 
-    /** What was expected, and how the deployment stood. */
     static String expecting(String expected, RedisDeployment deployment) {
-        return "\nExpecting " + expected + "\n" + StateInMessage.TITLE + "\n" + deployment.describe();
+        return "\nExpecting " + expected + "\n" + DeploymentState.ASSERTION_TITLE + "\n" + deployment.describe();
     }
 }

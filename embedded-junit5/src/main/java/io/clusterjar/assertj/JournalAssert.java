@@ -15,25 +15,27 @@ import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assertions about what clients asked the nodes. Each looks at what the journal has now; messages tell what it has
- * instead.
+ * Assertions on the requests recorded in a journal. Failure messages list the latest requests. Assertions on counts or
+ * absence fail if the journal has dropped entries.
  *
  * <pre>{@code
  * assertThat(journal).node(master).received("GET").onKey("cart:42").times(2);
  * assertThat(journal).inOrder("MULTI", "SET", "EXEC").hasNoRedirects();
  * assertThat(journal).didNotReceive(command("KEYS"));
  * }</pre>
+ *
+ * @since 0.1.0
  */
 public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
     private static final String ALL_NODES = "the nodes";
 
-    /** Makes the assertions about requests that this leads to; soft ones when this is soft. */
+    /** Creates chained assertions. Replaced for soft assertions. */
     Function<@Nullable Journal, RequestsAssert> requests = RequestsAssert::new;
 
     private Predicate<JournalEntry> scope = entry -> true;
     private String who = ALL_NODES;
 
-    /** About {@code actual}. */
+    /** Creates assertions on {@code actual}. */
     public JournalAssert(@Nullable Journal actual) {
         super(actual, JournalAssert.class);
     }
@@ -52,35 +54,36 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
         return this;
     }
 
-    // ---- what was received
-
-    /** A client asked for one of these commands at least once; goes on with these requests. */
+    /** Verifies that any of these commands was received, and returns assertions on the matching requests. */
     public RequestsAssert received(String command, String... others) {
         return received(RequestPattern.command(command, others));
     }
 
-    /** A client sent such a request at least once; goes on with these requests. */
+    /** Verifies that a matching request was received, and returns assertions on the matching requests. */
     public RequestsAssert received(RequestPattern pattern) {
         return about(pattern, false, scope, "to have received");
     }
 
-    /** A transaction or a script ran one of these commands at least once; goes on with these calls. */
+    /** Verifies that a transaction or script ran any of these commands, and returns assertions on those calls. */
     public RequestsAssert ran(String command, String... others) {
         return about(RequestPattern.command(command, others), true, scope, "to have run in a transaction or script");
     }
 
-    /** A client was sent to another node at least once, by {@code MOVED} or {@code ASK}; goes on with these requests. */
+    /**
+     * Verifies that a request was redirected with {@code MOVED} or {@code ASK}, and returns assertions on the
+     * redirected requests.
+     */
     public RequestsAssert redirects() {
         return about(RequestPattern.anyRequest(), false, scope.and(JournalEntry::isRedirect), "to have redirected");
     }
 
-    /** A replica answered a read without an error at least once; goes on with these requests. */
+    /** Verifies that a replica served a read successfully, and returns assertions on those reads. */
     public RequestsAssert readsServedByReplicas() {
         return about(
                 RequestPattern.reads(),
                 false,
                 scope.and(entry -> entry.isServedByReplica() && !entry.isError() && !entry.isWaiting()),
-                "to have served as replicas");
+                "to have served replica reads for");
     }
 
     private RequestsAssert about(RequestPattern pattern, boolean calls, Predicate<JournalEntry> which, String verb) {
@@ -90,27 +93,25 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
                 .about(pattern, calls, which, who + " " + verb);
     }
 
-    // ---- what was not
-
-    /** No client asked for any of these commands. */
+    /** Verifies that none of these commands was received. */
     public JournalAssert didNotReceive(String command, String... others) {
         return didNotReceive(RequestPattern.command(command, others));
     }
 
-    /** No client sent such a request. */
+    /** Verifies that no matching request was received. */
     public JournalAssert didNotReceive(RequestPattern pattern) {
         return hasNone(
                 checked().received(pattern).stream().filter(scope).toList(), who + " not to have received " + pattern);
     }
 
-    /** No client was sent to another node. */
+    /** Verifies that no request was redirected. */
     public JournalAssert hasNoRedirects() {
-        return hasNone(found(JournalEntry::isRedirect), who + " to have redirected nobody");
+        return hasNone(found(JournalEntry::isRedirect), who + " to have sent no redirects");
     }
 
-    /** No client got an error, redirects among them. */
+    /** Verifies that no request got an error reply. Redirects count as errors. */
     public JournalAssert hasNoErrors() {
-        return hasNone(found(JournalEntry::isError), who + " to have answered without errors");
+        return hasNone(found(JournalEntry::isError), who + " to have replied without errors");
     }
 
     private List<JournalEntry> found(Predicate<JournalEntry> which) {
@@ -135,16 +136,14 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
         return this;
     }
 
-    // ---- in which order
-
-    /** Clients asked for these commands in this order, whatever they asked in between. */
+    /** Verifies that these commands were received in this order. Other requests may occur between them. */
     public JournalAssert inOrder(String... commands) {
         return inOrder(Arrays.stream(commands).map(RequestPattern::command).toArray(RequestPattern[]::new));
     }
 
     /**
-     * Clients sent such requests in this order, whatever they asked in between. {@link RequestPattern#nth} and
-     * {@link RequestPattern#first} count from the first request on.
+     * Verifies that matching requests were received in this order. Other requests may occur between them.
+     * {@link RequestPattern#nth} and {@link RequestPattern#first} count from the first recorded request.
      */
     public JournalAssert inOrder(RequestPattern... patterns) {
         List<JournalEntry> all = found(entry -> true);
@@ -160,7 +159,7 @@ public class JournalAssert extends AbstractAssert<JournalAssert, Journal> {
                         JournalMessage.of(
                                 checked(),
                                 who + " to have received " + Arrays.toString(patterns) + " in this order, but after "
-                                        + met.size() + " of them no " + pattern + " came",
+                                        + met.size() + " matches there was no " + pattern,
                                 met));
                 return this;
             }

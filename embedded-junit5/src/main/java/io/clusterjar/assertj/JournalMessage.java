@@ -4,27 +4,26 @@ import io.clusterjar.Journal;
 import io.clusterjar.JournalEntry;
 import java.util.List;
 
-/** What failed assertions about a journal say. */
+/** Formats failure messages for journal assertions. */
 final class JournalMessage {
     private static final int MAX_LINES = 20;
 
     private JournalMessage() {}
 
-    /** What was expected, what was found of it, and what clients asked instead. */
     static String of(Journal journal, String expected, List<JournalEntry> found) {
         StringBuilder out = new StringBuilder(expected);
         append(out, found);
         List<JournalEntry> all = journal.entries();
         List<JournalEntry> waiting = journal.waiting();
         if (all.isEmpty() && waiting.isEmpty()) {
-            out.append("\nclients asked nothing");
+            out.append("\nno requests were recorded");
         }
         if (!all.isEmpty()) {
-            out.append("\nwhat clients asked");
+            out.append("\nrecorded requests");
             append(out, all);
         }
         if (!waiting.isEmpty()) {
-            out.append("\nwhat waits for its reply");
+            out.append("\npending requests");
             append(out, waiting);
         }
         return FailureMessage.expecting(out.toString(), journal.deployment());
@@ -38,11 +37,11 @@ final class JournalMessage {
                 .forEach(entry -> out.append("\n  ").append(entry));
     }
 
-    /** Why nothing can be counted; empty when it can. */
+    /** Returns a failure message if the journal has dropped entries, or else an empty string. */
     static String forgotten(Journal journal) {
         return journal.droppedCount() == 0
                 ? ""
-                : "\nExpecting the journal to know all, but it has forgotten the first " + journal.droppedCount()
-                        + " entries: clear() it before what is to be counted";
+                : "\nExpecting a complete journal, but it dropped the first " + journal.droppedCount()
+                        + " entries: call clear() before the requests that you count";
     }
 }

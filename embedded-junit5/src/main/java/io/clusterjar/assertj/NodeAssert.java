@@ -11,41 +11,41 @@ import java.util.Set;
 import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 
-/** Assertions about a node. Each looks at how things stand now, and waits for nothing. */
+/**
+ * Assertions on a node. Each assertion checks the current state and does not wait.
+ *
+ * @since 0.1.0
+ */
 public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
-    /** How a node refuses to look up a key whose slot it does not serve, whether it has the key or not. */
+    /** The errors for a key whose slot the node does not serve, whether or not it stores the key. */
     private static final Set<String> NOT_SERVED = Set.of("MOVED", "ASK", "CLUSTERDOWN");
 
-    /** About {@code actual}. */
+    /** Creates assertions on {@code actual}. */
     public NodeAssert(@Nullable ClusterNode actual) {
         super(actual, NodeAssert.class);
     }
 
-    // ---- which it is
-
-    /** It is {@code expected}. */
+    /** Verifies that the node is {@code expected}. */
     public NodeAssert is(ClusterNode expected) {
         return holds(checked() == expected, expected + ", but it is " + actual);
     }
 
-    /** It is another than {@code other}. */
+    /** Verifies that the node is not {@code other}. */
     public NodeAssert isNot(ClusterNode other) {
-        return holds(checked() != other, "another node than " + other);
+        return holds(checked() != other, "a node other than " + other);
     }
 
-    // ---- how it stands
-
-    /** It runs: neither paused nor down. */
+    /** Verifies that the node is running, that is, neither paused nor down. */
     public NodeAssert isRunning() {
         return isIn(NodeState.RUNNING);
     }
 
-    /** It is paused. */
+    /** Verifies that the node is paused. */
     public NodeAssert isPaused() {
         return isIn(NodeState.PAUSED);
     }
 
-    /** Its process has ended. */
+    /** Verifies that the node has stopped or crashed. */
     public NodeAssert isDown() {
         return isIn(NodeState.DOWN);
     }
@@ -59,19 +59,19 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    /** It runs, and holds itself for a master. */
+    /** Verifies that the node is running and has the master role. */
     public NodeAssert isMaster() {
         isRunning();
         return holds(actual.isMaster(), actual + " to be a master, but it is " + role());
     }
 
-    /** It runs, and holds itself for a replica. */
+    /** Verifies that the node is running and has the replica role. */
     public NodeAssert isReplica() {
         isRunning();
         return holds(!actual.isMaster(), actual + " to be a replica, but it is a master");
     }
 
-    /** It runs, and is a replica of {@code master}, whose stream it gets. */
+    /** Verifies that the node is running and that its replication link to {@code master} is up. */
     public NodeAssert isReplicaOf(ClusterNode master) {
         isRunning();
         String link = actual.master().filter(found -> found == master).isPresent() ? " without a link" : "";
@@ -82,31 +82,29 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
     private String role() {
         return actual.isMaster()
                 ? "a master"
-                : "a replica of " + actual.master().map(ClusterNode::toString).orElse("a node that is not here");
+                : "a replica of " + actual.master().map(ClusterNode::toString).orElse("a node outside the deployment");
     }
 
-    /** It says {@code cluster_state:ok}. */
+    /** Verifies that the node is running and reports {@code cluster_state:ok}. */
     public NodeAssert isClusterOk() {
         isRunning();
-        return holds(actual.isClusterOk(), actual + " to say cluster_state:ok, but it says fail");
+        return holds(actual.isClusterOk(), actual + " to report cluster_state:ok, but it reports fail");
     }
 
-    /** It says {@code cluster_state:fail}. */
+    /** Verifies that the node is running and reports {@code cluster_state:fail}. */
     public NodeAssert isClusterDown() {
         isRunning();
-        return holds(!actual.isClusterOk(), actual + " to say cluster_state:fail, but it says ok");
+        return holds(!actual.isClusterOk(), actual + " to report cluster_state:fail, but it reports ok");
     }
 
-    /** It holds {@code other} for failed. */
+    /** Verifies that the node is running and has marked {@code other} as {@code FAIL}. */
     public NodeAssert seesFailed(ClusterNode other) {
         isRunning();
-        return holds(actual.seesFailed(other), actual + " to hold " + other + " for failed, but it does not");
+        return holds(actual.seesFailed(other), actual + " to have marked " + other + " as FAIL, but it has not");
     }
 
-    // ---- what it has
-
     /**
-     * It runs, and holds itself for the owner of a slot.
+     * Verifies that the node is running and owns a slot according to its own configuration.
      *
      * @param slot 0 to 16383
      */
@@ -115,22 +113,22 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
         return holds(actual.owns(slot), actual + " to own slot " + slot + ", but it owns " + actual.slots());
     }
 
-    /** It runs, and holds itself for the owner of the slot that {@code key} is in. */
+    /** Verifies that the node is running and owns the slot of {@code key} according to its own configuration. */
     public NodeAssert ownsSlotOf(String key) {
         return owns(EmbeddedCluster.slotOf(key));
     }
 
     /**
-     * It has a key, in database 0, whether as a master or as a replica, and whoever the key's slot belongs to; also when
-     * it is cut off from the others.
+     * Verifies that the node is running and stores {@code key} in database 0, regardless of its role, slot ownership
+     * and network faults.
      */
     public NodeAssert hasKey(String key) {
-        return holds(has(key), actual + " to have the key \"" + key + "\", but it has not");
+        return holds(has(key), actual + " to have the key \"" + key + "\", but it is missing");
     }
 
-    /** It does not have a key, in database 0. */
+    /** Verifies that the node is running and does not store {@code key} in database 0. */
     public NodeAssert doesNotHaveKey(String key) {
-        return holds(!has(key), actual + " not to have the key \"" + key + "\", but it has");
+        return holds(!has(key), actual + " not to have the key \"" + key + "\", but it exists");
     }
 
     private boolean has(String key) {
@@ -145,14 +143,14 @@ public class NodeAssert extends AbstractAssert<NodeAssert, ClusterNode> {
         }
     }
 
-    /** Looks through all keys, which a node tells whatever it thinks of their slots. */
+    /** Searches with SCAN, which ignores slot ownership. */
     private boolean isAmongAll(String key) {
         String itself = key.replaceAll("[\\\\*?\\[\\]]", "\\\\$0");
         String cursor = "0";
         do {
             if (!(Backstage.administer(actual, "SCAN", cursor, "MATCH", itself, "COUNT", "10000")
                     instanceof List<?> page)) {
-                throw new IllegalStateException(actual + " answers SCAN with no list");
+                throw new IllegalStateException(actual + " returned a SCAN reply that is not an array");
             }
             if (page.get(1) instanceof List<?> found && !found.isEmpty()) {
                 return true;

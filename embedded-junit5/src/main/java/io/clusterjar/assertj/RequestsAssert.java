@@ -11,24 +11,26 @@ import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assertions about some of the requests in a journal. Each that says more of them fails when none is left, so a chain
- * may end anywhere.
+ * Assertions on a selection of the requests in a journal. Each filter method narrows the selection and fails if no
+ * request remains.
+ *
+ * @since 0.1.0
  */
 public class RequestsAssert extends AbstractAssert<RequestsAssert, Journal> {
     private RequestPattern pattern = RequestPattern.anyRequest();
-    /** With all that was said later, for messages. The numbers of {@link #pattern} count among all that it meant at first. */
+    /** The narrowed pattern, for messages only. Ordinals in {@link #pattern} count within the original selection. */
     private RequestPattern told = pattern;
 
     private Predicate<JournalEntry> scope = entry -> true;
     private String expected = "the nodes to have received";
     private boolean calls;
 
-    /** About all requests of {@code actual}. */
+    /** Creates assertions on all requests in {@code actual}. */
     public RequestsAssert(@Nullable Journal actual) {
         super(actual, RequestsAssert.class);
     }
 
-    /** Says which, {@code ofCalls} of what transactions and scripts ran. */
+    /** Selects requests or, if {@code ofCalls} is true, calls made by transactions and scripts. */
     RequestsAssert about(RequestPattern which, boolean ofCalls, Predicate<JournalEntry> within, String whoDidWhat) {
         pattern = which;
         told = which;
@@ -38,24 +40,26 @@ public class RequestsAssert extends AbstractAssert<RequestsAssert, Journal> {
         return some();
     }
 
-    // ---- which
-
-    /** Some of them have such a key; goes on with these. {@code pattern} is as {@code KEYS} takes it. */
+    /** Narrows the selection to requests with a key that matches {@code pattern}, a glob as in {@code KEYS}. */
     public RequestsAssert onKey(String pattern) {
         return those(which -> which.key(pattern));
     }
 
-    /** Some of them have such a word after the command, in any case, as {@code NX}; goes on with these. */
+    /** Narrows the selection to requests with this argument, such as {@code NX}, ignoring case. */
     public RequestsAssert with(String word) {
         return those(which -> which.with(word));
     }
 
-    /** Some of them are of clients that call themselves so; goes on with these. */
+    /** Narrows the selection to requests from connections with this client name. */
     public RequestsAssert fromClient(String name) {
         return those(which -> which.fromClient(name));
     }
 
-    /** Some of them are of the client that stands at {@code view}; goes on with these. */
+    /**
+     * Narrows the selection to requests sent through {@code view}.
+     *
+     * @throws IllegalArgumentException if the view belongs to another deployment
+     */
     public RequestsAssert from(ClientView view) {
         isNotNull();
         if (view.deployment() != actual.deployment()) {
@@ -70,30 +74,28 @@ public class RequestsAssert extends AbstractAssert<RequestsAssert, Journal> {
         return some();
     }
 
-    /** Some of them were answered so, as {@link JournalEntry#reply} tells it; goes on with these. */
+    /** Narrows the selection to requests whose {@link JournalEntry#reply} equals {@code reply}. */
     public RequestsAssert answered(String reply) {
         scope = scope.and(entry -> entry.reply().equals(reply));
         return some();
     }
 
-    // ---- how many
-
-    /** There are so many of them. */
+    /** Verifies that exactly {@code count} requests are selected. */
     public RequestsAssert times(int count) {
         return holds(found().size() == count, count == 1 ? "once" : count + " times");
     }
 
-    /** There is one of them. */
+    /** Verifies that exactly one request is selected. */
     public RequestsAssert once() {
         return times(1);
     }
 
-    /** There are so many of them, or more. */
+    /** Verifies that at least {@code count} requests are selected. */
     public RequestsAssert atLeast(int count) {
         return holds(found().size() >= count, "at least " + count + " times");
     }
 
-    /** There are so many of them, or fewer. */
+    /** Verifies that at most {@code count} requests are selected. */
     public RequestsAssert atMost(int count) {
         return holds(found().size() <= count, "at most " + count + " times");
     }

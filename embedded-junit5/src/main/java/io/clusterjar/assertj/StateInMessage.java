@@ -1,11 +1,14 @@
 package io.clusterjar.assertj;
 
 /**
- * How messages here tell the state of a deployment, so that JUnit's report does not tell it once more. Loads nothing of
- * AssertJ.
+ * A marker for assertion messages that already contain the deployment state.
+ *
+ * @deprecated An implementation detail without replacement. The assertions no longer use this heading.
+ * @since 0.1.0
  */
+@Deprecated
 public final class StateInMessage {
-    /** The line after which the state comes. */
+    /** The former heading of the deployment state. */
     public static final String TITLE = "when this was asserted, Redis stood so:";
 
     private StateInMessage() {}

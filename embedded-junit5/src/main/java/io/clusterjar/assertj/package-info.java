@@ -1,5 +1,6 @@
 /**
- * Deployments and nodes for those who use AssertJ:
+ * AssertJ assertions for deployments, nodes and journals. Requires AssertJ 3.20 or later, which you must add as a
+ * dependency.
  *
  * <pre>{@code
  * import static io.clusterjar.assertj.ClusterAssertions.assertThat;
@@ -10,17 +11,15 @@
  * assertThat(journal).received("GET").onKey("cart:42").times(2);
  * }</pre>
  *
- * The import stands beside that of AssertJ's own {@code assertThat}. {@link
- * io.clusterjar.assertj.ClusterSoftAssertions} collects failures.
+ * <p>The static import can be combined with AssertJ's own {@code assertThat}. Use
+ * {@link io.clusterjar.assertj.ClusterSoftAssertions} to collect failures.
  *
- * <p>An assertion looks at how things stand now, and never waits; its message goes on with how the whole deployment
- * stood. To wait is the part of {@link io.clusterjar.Await}, which takes assertions too:
+ * <p>Assertions check the current state, and their failure messages include the state of the deployment. To wait until
+ * an assertion passes, use {@link io.clusterjar.Await}:
  *
  * <pre>{@code
  * cluster.await().fastForward().untilAsserted(() -> assertThat(cluster).masterOf("cart:42").isNot(old));
  * }</pre>
- *
- * AssertJ, from 3.20 on, is the user's; nobody else needs it.
  */
 @NullMarked
 package io.clusterjar.assertj;

@@ -1,21 +1,19 @@
 package io.clusterjar.junit5;
 
 /**
- * The clients of one library. An implementation is loaded only when a test has a parameter of one of the library's
- * types, so that nothing here needs the library.
+ * Creates the clients of one library. An implementation is loaded only when a test needs it, so the library is
+ * optional.
  */
 interface ClientLibrary {
-    /** A new client. */
     Client create(ClientRequest request);
 
     /**
-     * A client, and how it ends.
+     * A client and its cleanup action.
      *
-     * @param value what the test gets
-     * @param end closes it and all that was made for it
+     * @param value the injected object
+     * @param end closes the client and its resources
      */
     record Client(Object value, AutoCloseable end) {
-        /** A client that is its own end. */
         static Client of(AutoCloseable value) {
             return new Client(value, value);
         }

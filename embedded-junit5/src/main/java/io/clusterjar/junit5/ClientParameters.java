@@ -18,26 +18,23 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 
-/**
- * Parameters that are ready clients. Their types are known by name, so that none of the libraries needs to be there.
- */
+/** Resolves client parameters. Types are matched by name, so the client libraries are optional. */
 final class ClientParameters {
     private static final String JEDIS = "redis.clients.jedis.";
     private static final String LETTUCE = "io.lettuce.core.";
 
-    /** Whom a type talks to. */
+    /** The kind of deployment that a client type supports. */
     private enum Side {
         CLUSTER,
         STANDALONE,
-        /** A client that is made for sentinels. */
         SENTINEL,
-        /** Whatever there is: a cluster, a node, or a master that sentinels know. */
+        /** A cluster, a single node, or a Sentinel master. */
         BOTH,
-        /** A node, or a master that sentinels know. */
+        /** A single node or a Sentinel master. */
         MASTER
     }
 
-    /** Named, not referred to: a reference to a constructor would load its class, and with it the library, at once. */
+    /** An enum instead of constructor references, which would load every library eagerly. */
     private enum Library {
         JEDIS,
         LETTUCE,
@@ -74,11 +71,11 @@ final class ClientParameters {
         return KNOWN.containsKey(parameter.getParameter().getType().getName());
     }
 
-    /** One client for each type and view in a context. */
+    /** Resolves one client per type and view in each context. */
     static Object resolve(ParameterRequest request) {
         Known known = KNOWN.get(request.type().getName());
         if (known == null) {
-            throw request.wrong("is no client that is known here");
+            throw request.wrong("is not a supported client type");
         }
         String master = master(request, known.side());
         List<String> addresses = master.isEmpty() ? addresses(request, known.side()) : sentinels(request);
@@ -116,20 +113,20 @@ final class ClientParameters {
                 .collect(Collectors.toSet());
     }
 
-    /** The name of the master that a client asks sentinels for; empty when it asks none. */
+    /** Returns the Sentinel master name for the client, or an empty string if it does not use Sentinel. */
     private static String master(ParameterRequest request, Side side) {
         if (!(request.deployment() instanceof EmbeddedSentinel redis)) {
             if (side == Side.SENTINEL) {
-                throw request.wrong("asks sentinels, but " + request.source() + " gives none; take @RedisSentinel");
+                throw request.wrong("requires sentinels, but " + request.source() + " starts none; use @RedisSentinel");
             }
             return "";
         }
         if (side == Side.CLUSTER) {
-            throw request.wrong("needs a cluster, but " + request.source() + " gives masters with sentinels");
+            throw request.wrong("requires a cluster, but " + request.source() + " starts a Sentinel deployment");
         }
         boolean toANode = side == Side.STANDALONE || request.isOfANode();
         if (toANode && side == Side.SENTINEL) {
-            throw request.wrong("asks sentinels for its master: @Node says nothing to it");
+            throw request.wrong("is a Sentinel client; remove @Node or @Replica");
         }
         return toANode ? "" : request.masterName().orElse(redis.masterNames().get(0));
     }
@@ -144,18 +141,18 @@ final class ClientParameters {
     private static List<String> addresses(ParameterRequest request, Side side) {
         boolean toANode = side == Side.STANDALONE || side == Side.MASTER;
         if (request.isCluster() && toANode) {
-            // To one node of a cluster, whatever the others are.
+            // A single-node client of a cluster needs a node qualifier.
             return List.of(request.node()
-                    .orElseThrow(() -> request.wrong("is a client of one node, but " + request.source()
-                            + " gives a cluster; say which node with @Master(\"key\"), @Replica(\"key\") or @Node(\"node-1\"),"
-                            + " or ask for a cluster client"))
+                    .orElseThrow(() -> request.wrong("is a single-node client, but " + request.source()
+                            + " starts a cluster; select a node with @Master(\"key\"), @Replica(\"key\") or"
+                            + " @Node(\"node-1\"), or use a cluster client"))
                     .address());
         }
         if (side == Side.CLUSTER) {
-            request.cluster(request.type().getSimpleName(), "ask for a client of standalone Redis");
+            request.cluster(request.type().getSimpleName(), "use a standalone client");
         }
         if (request.isCluster() && request.node().isPresent()) {
-            throw request.wrong("is a client of the whole cluster: @Master, @Replica and @Node say nothing to it");
+            throw request.wrong("is a cluster client; remove @Master, @Replica or @Node");
         }
         return request.view()
                 .map(view -> view.addresses())
@@ -163,12 +160,12 @@ final class ClientParameters {
                 .orElseGet(request.deployment()::addresses);
     }
 
-    /** Connections of Lettuce carry texts; others are for the test to open. */
+    /** Rejects Lettuce connections with a codec other than {@code String}. */
     private static void checkCodec(ParameterRequest request) {
         if (request.parameter().getParameterizedType() instanceof ParameterizedType type) {
             boolean texts = Arrays.stream(type.getActualTypeArguments()).allMatch(ClientParameters::isText);
             if (!texts) {
-                throw request.wrong("is resolved for String keys and values only; open others from the client");
+                throw request.wrong("supports only String keys and values; inject the client to use another codec");
             }
         }
     }
@@ -183,8 +180,8 @@ final class ClientParameters {
         } catch (LinkageError e) {
             throw new ParameterResolutionException(
                     "parameter " + request.parameter()
-                            + ": its library, or one that it needs, is not on the class path in a version"
-                            + " that has what is needed: " + e,
+                            + ": the client library or one of its dependencies is missing from the class path"
+                            + " or has an unsupported version: " + e,
                     e);
         }
     }
@@ -197,7 +194,7 @@ final class ClientParameters {
         };
     }
 
-    /** A client in the store of a context, closed with it. */
+    /** A stored resource that JUnit closes with its context. */
     @SuppressWarnings("deprecation")
     private record Running(ClientLibrary.Client client)
             implements ExtensionContext.Store.CloseableResource, AutoCloseable {
@@ -210,7 +207,7 @@ final class ClientParameters {
             try {
                 client.end().close();
             } catch (Exception e) {
-                throw new IllegalStateException("a client could not be closed: " + client.value(), e);
+                throw new IllegalStateException("Failed to close the injected client " + client.value(), e);
             }
         }
     }

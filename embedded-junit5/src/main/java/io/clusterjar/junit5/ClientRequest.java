@@ -8,16 +8,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What client is wanted.
+ * The specification of a client to create.
  *
- * @param type the parameter's
- * @param cluster whether it talks to a cluster
- * @param addresses where it may begin, as {@code host:port}; the only place of a standalone client is the first
- * @param password empty when none is needed
- * @param master under which name sentinels, which the addresses are, know whom it talks to; empty when there are none
- * @param sentinelPassword that of these sentinels; empty when they want none
- * @param tls what it needs to connect by TLS; null when it has to come without
- * @param successor redirects connections to an unreachable master; null unless the client asks sentinels
+ * @param type the parameter type
+ * @param cluster whether it is a cluster client
+ * @param addresses the seed addresses as {@code host:port}; a standalone client uses the first
+ * @param password empty for none
+ * @param master the Sentinel master name, or empty; if set, the addresses are sentinels
+ * @param sentinelPassword empty for none
+ * @param tls the certificates, or null for plain connections
+ * @param successor redirects connections from an unreachable master; null without Sentinel
  * @param unreachablePorts returns the ports of the nodes that are down, paused or cut off from this client
  */
 record ClientRequest(
@@ -30,7 +30,6 @@ record ClientRequest(
         @Nullable Tls tls,
         @Nullable MasterSuccessor successor,
         Supplier<Set<Integer>> unreachablePorts) {
-    /** Whether it asks sentinels for its master. */
     boolean asksSentinels() {
         return !master.isEmpty();
     }

@@ -4,9 +4,14 @@ import io.clusterjar.junit5.Declarations.Declared;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** What stands behind {@link RedisCluster}, {@link RedisStandalone} and {@link RedisSentinel}, which register it; nobody needs to name it. */
+/**
+ * The JUnit extension for {@link RedisCluster}, {@link RedisStandalone} and {@link RedisSentinel}. These annotations
+ * register it automatically.
+ *
+ * @since 0.1.0
+ */
 public final class ClusterjarExtension extends DeploymentExtension {
-    /** JUnit makes it. */
+    /** Creates the extension. Called by JUnit. */
     public ClusterjarExtension() {}
 
     @Override
@@ -14,7 +19,7 @@ public final class ClusterjarExtension extends DeploymentExtension {
         return Declarations.in(context);
     }
 
-    /** Also where nothing counts: somebody has to say so. */
+    /** Also true if nothing is declared, so that this extension reports the error. */
     @Override
     boolean counts(ExtensionContext context) {
         return Registrations.counting(context).isEmpty();

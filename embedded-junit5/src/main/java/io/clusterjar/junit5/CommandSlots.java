@@ -5,10 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
-/**
- * The slots that a command of Jedis is about. Jedis 8 tells it of every command, the older of those that were made for
- * a cluster.
- */
+/** Determines the slots of a Jedis command. Before Jedis 8, only cluster command arguments expose them. */
 final class CommandSlots {
     private static final String OLDER = "redis.clients.jedis.ClusterCommandArguments";
     private static final @Nullable Method SLOT_OF_OLDER = find();
@@ -22,7 +19,7 @@ final class CommandSlots {
         } catch (ClassNotFoundException e) {
             return null;
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("a Jedis that is not known: " + OLDER + " does not tell its slot", e);
+            throw new IllegalStateException("Unsupported Jedis version: " + OLDER + " has no slot accessor", e);
         }
     }
 
@@ -35,7 +32,7 @@ final class CommandSlots {
             int slot = (Integer) older.invoke(args);
             return slot < 0 ? Set.of() : Set.of(slot);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a command's slot could not be asked for: " + args, e);
+            throw new IllegalStateException("Failed to determine the slot of " + args, e);
         }
     }
 }

@@ -12,27 +12,19 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Finds the annotation that counts for a test: the nearest, from its method to its class, that class's interfaces and
- * superclasses, and the classes around it. JUnit's own search would mix the levels: a subclass that asks for standalone
- * Redis has inherited its parent's cluster as well.
+ * Finds the nearest deployment annotation: on the method, the class, its supertypes, then the enclosing classes.
+ * JUnit's own search would give a standalone subclass the cluster annotation of its parent as well.
  */
 final class Declarations {
     private Declarations() {}
 
-    /**
-     * An annotation and the context of the class or method that it stands on.
-     *
-     * @param request what it asks for
-     * @param context of the test, the class, or a class around it
-     */
+    /** A deployment request and the context of the class or method that declares it. */
     record Declared(DeploymentRequest request, ExtensionContext context) {
-        /** Whether tests share it. */
         boolean isShared() {
             return context.getTestMethod().isEmpty() && request.lifecycle() != DeploymentLifecycle.PER_METHOD;
         }
     }
 
-    /** What counts in a context. */
     static Optional<Declared> in(ExtensionContext context) {
         for (Optional<ExtensionContext> at = context.getParent().isPresent() ? Optional.of(context) : Optional.empty();
                 at.isPresent();
@@ -46,10 +38,7 @@ final class Declarations {
         return Optional.empty();
     }
 
-    /**
-     * Whose context has what stands on a class: each invocation of a class template, such as a parameterized class,
-     * has a context of its own for the same class, in that of the class itself.
-     */
+    /** Each invocation of a class template has a nested context for the same class. Returns the outermost. */
     private static ExtensionContext outermostOfSameElement(ExtensionContext context) {
         ExtensionContext outermost = context;
         while (outermost.getTestMethod().isEmpty()
@@ -59,7 +48,6 @@ final class Declarations {
         return outermost;
     }
 
-    /** What stands on a class or method. */
     static Optional<DeploymentRequest> on(AnnotatedElement element) {
         if (element instanceof Class<?> type) {
             return onClass(type);
@@ -89,8 +77,8 @@ final class Declarations {
         List<Annotation> found = new ArrayList<>();
         collect(element, found, new HashSet<>());
         if (found.size() > 1) {
-            throw new ExtensionConfigurationException(place + " asks for more than one deployment: "
-                    + found.stream().map(Declarations::text).toList() + "; leave one of them");
+            throw new ExtensionConfigurationException(place + " declares more than one deployment: "
+                    + found.stream().map(Declarations::text).toList() + "; keep only one");
         }
         return found.stream().map(annotation -> request(annotation, place)).findFirst();
     }

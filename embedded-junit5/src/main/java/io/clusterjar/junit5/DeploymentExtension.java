@@ -23,10 +23,7 @@ import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.opentest4j.TestAbortedException;
 
-/**
- * Starts, resets and closes deployments, resolves parameters and explains failures, for whoever asks: annotations, or
- * extensions that tests register themselves.
- */
+/** Starts, resets and closes deployments, resolves parameters and reports failures. */
 abstract sealed class DeploymentExtension
         implements BeforeAllCallback,
                 TestInstancePreConstructCallback,
@@ -37,22 +34,17 @@ abstract sealed class DeploymentExtension
                 LifecycleMethodExecutionExceptionHandler,
                 InvocationInterceptor
         permits ClusterjarExtension, RegisteredExtension {
-    /** What this one has a deployment for in a context, and whose that is. */
+    /** Returns the deployment that this extension manages in a context. */
     abstract Optional<Declared> declared(ExtensionContext context);
 
-    /** Whether parameters of a context are about this one's deployment, rather than a nearer one's. */
+    /** Returns true if this extension, rather than a nearer one, resolves the parameters of a context. */
     abstract boolean counts(ExtensionContext context);
 
-    /**
-     * Instances that live for one test are made in that test's context, so that their constructors may have its
-     * deployment.
-     */
+    /** Creates per-test instances in the test's context, so that constructors can receive its deployment. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
     }
-
-    // ---- life
 
     @Override
     public void beforeAll(ExtensionContext context) {
@@ -61,10 +53,7 @@ abstract sealed class DeploymentExtension
                 .ifPresent(declared -> Deployments.startedFor(declared));
     }
 
-    /**
-     * Starts what a constructor has as its parameter: where that cannot be had of an engine the test is aborted now, while
-     * JUnit would let it fail for the parameter.
-     */
+    /** Starts the deployment early, so that an engine limit aborts the test instead of failing parameter resolution. */
     @Override
     public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context) {
         boolean takes = Stream.of(instance.getTestClass().getDeclaredConstructors())
@@ -83,7 +72,7 @@ abstract sealed class DeploymentExtension
         }
     }
 
-    /** Aborts a test that has a parameter which the engine of its deployment has not: JUnit would let it fail. */
+    /** Aborts a test whose parameters the engine does not support. JUnit would otherwise fail it. */
     private static void requireEngineOf(ExtensionContext context, RedisDeployment deployment) {
         if (deployment.engine() == NodeEngine.EMBEDDED) {
             return;
@@ -91,18 +80,16 @@ abstract sealed class DeploymentExtension
         for (Parameter parameter : context.getRequiredTestMethod().getParameters()) {
             if (parameter.isAnnotationPresent(View.class) || parameter.getType() == Journal.class) {
                 throw new TestAbortedException(
-                        "parameter=" + parameter + " needs the engine EMBEDDED, and this is " + deployment.engine());
+                        "parameter=" + parameter + " requires engine EMBEDDED, but the engine is " + deployment.engine());
             }
         }
     }
 
-    /** Explains failures that come from elsewhere than from a test or lifecycle method, such as another extension. */
+    /** Adds the report to failures from other sources, such as another extension. */
     @Override
     public void afterEach(ExtensionContext context) {
         context.getExecutionException().ifPresent(failure -> FailureReport.explain(failure, context));
     }
-
-    // ---- parameters
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -124,8 +111,6 @@ abstract sealed class DeploymentExtension
         ParameterRequest request = new ParameterRequest(parameter, context, declared(context));
         return Handles.isHandle(parameter) ? Handles.resolve(request) : ClientParameters.resolve(request);
     }
-
-    // ---- failures
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {

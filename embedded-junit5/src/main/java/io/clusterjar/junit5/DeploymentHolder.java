@@ -8,14 +8,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A running deployment in the store of the context that it belongs to; JUnit closes it with the context. It is a {@code
- * CloseableResource} for JUnits that do not close what is only {@link AutoCloseable}.
+ * A running deployment in the store of its context. Implements {@code CloseableResource} because JUnit before 5.13 does
+ * not close an {@link AutoCloseable}.
  */
 @SuppressWarnings("deprecation")
 final class DeploymentHolder implements ExtensionContext.Store.CloseableResource, AutoCloseable {
     private final DeploymentRequest request;
     private final RedisDeployment deployment;
-    /** Whether it may have changed since its start. */
+    /** Whether the deployment may have changed since it started. */
     private boolean used;
 
     private String user = "";
@@ -34,20 +34,20 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
         return deployment;
     }
 
-    /** Notes that somebody outside a test has it, so that it is reset before the next test. */
+    /** Records an access outside a test, which requires a reset before the next test. */
     synchronized void touch() {
         used = true;
     }
 
     /**
-     * A test begins: it finds the deployment as it was at first, unless it is to be left as it was.
+     * Reserves the deployment for a test and resets it if the lifecycle requires that.
      *
-     * @param by what its class asks for, which another class may have asked for first
+     * @param by the request of the test's class; another class may have started the deployment
      */
     synchronized Use begin(String test, DeploymentRequest by) {
         if (!user.isEmpty()) {
             throw new ExtensionConfigurationException(by + " is used by " + user + " and by " + test
-                    + " at once; for tests that run in parallel take the lifecycle PER_METHOD");
+                    + " concurrently; use lifecycle PER_METHOD for parallel tests");
         }
         if (used && request.lifecycle() != DeploymentLifecycle.PER_CLASS_WITHOUT_RESET) {
             reset();
@@ -74,7 +74,7 @@ final class DeploymentHolder implements ExtensionContext.Store.CloseableResource
         request.end(deployment);
     }
 
-    /** A test's turn, in the store of its context; over when JUnit closes it. */
+    /** A test's reservation, released when JUnit closes the test's store. */
     final class Use implements ExtensionContext.Store.CloseableResource, AutoCloseable {
         DeploymentHolder holder() {
             return DeploymentHolder.this;

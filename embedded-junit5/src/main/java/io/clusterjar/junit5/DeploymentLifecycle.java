@@ -1,38 +1,37 @@
 package io.clusterjar.junit5;
 
-/** How long a deployment lives, and when it begins anew. */
+/**
+ * The lifetime of a deployment, and whether it is reset between tests.
+ *
+ * @since 0.1.0
+ */
 public enum DeploymentLifecycle {
     /**
-     * One for the class, brought back to its beginning before each test: first topology, no keys, no faults, first
-     * configuration, clock at the speed of real time. That takes milliseconds. What {@code @BeforeAll} does to it is
-     * gone as well when the first test begins, and so are the data that a directory had; data for every test belong into
-     * {@code @BeforeEach}.
+     * One deployment per class, reset before each test. A reset restores the initial topology, configuration and clock
+     * speed, heals all faults and removes all keys. This includes keys written in {@code @BeforeAll} or loaded from a
+     * directory, so write test data in {@code @BeforeEach}.
      *
-     * <p>Tests of the class run one after another.
+     * <p>The tests of the class run sequentially.
      */
     PER_CLASS,
 
     /**
-     * One for the class, left as each test leaves it, for tests that build on one another or on data that
-     * {@code @BeforeAll} loads.
+     * One deployment per class that is never reset. Use it for tests that depend on each other or on data loaded in
+     * {@code @BeforeAll}.
      *
-     * <p>Tests of the class run one after another.
+     * <p>The tests of the class run sequentially.
      */
     PER_CLASS_WITHOUT_RESET,
 
     /**
-     * One for all classes of the test run whose annotations say the same, brought back to its beginning before each test.
-     * It starts with the first of them, and is closed when the run is over; a build tool that forks has one in each JVM.
-     * Needs JUnit 5.13 or later.
+     * One deployment per JVM for all classes with equal annotations, reset before each test. It starts with the first
+     * of these classes and closes when the test run ends. Requires JUnit 5.13 or later.
      *
-     * <p>Tests of all these classes run one after another. Clusters start in milliseconds, so this is for clusters that
-     * are large, or whose ports somebody else has to know.
+     * <p>The tests of all these classes run sequentially. Use it for large clusters, or when another program needs
+     * stable ports.
      */
     PER_RUN,
 
-    /**
-     * One for each test, and for each repetition of it. They start in some tens of milliseconds, and may run in
-     * parallel.
-     */
+    /** A new deployment for each test and each repetition. The tests can run in parallel. */
     PER_METHOD
 }

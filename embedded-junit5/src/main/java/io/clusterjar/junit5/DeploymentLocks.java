@@ -8,10 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.parallel.ResourceLocksProvider;
 
-/**
- * Tells JUnit which tests must not run at once: those of a class that shares one deployment, and those that want the
- * same ports. Other classes go on beside them.
- */
+/** Provides resource locks that serialise tests which share a deployment or a fixed port. */
 final class DeploymentLocks implements ResourceLocksProvider {
     @Override
     public Set<Lock> provideForClass(Class<?> testClass) {
@@ -32,7 +29,7 @@ final class DeploymentLocks implements ResourceLocksProvider {
         try {
             return found(element, shared);
         } catch (ExtensionConfigurationException e) {
-            return Set.of(); // The extension says it when the class runs; here it would end the whole run.
+            return Set.of(); // The extension reports it for this class; throwing here would end the run.
         }
     }
 

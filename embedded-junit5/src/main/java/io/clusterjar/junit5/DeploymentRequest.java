@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.opentest4j.TestAbortedException;
 
-/** A deployment that somebody asks for. Values are checked when it starts. */
+/** A request for a deployment. Its values are validated at start. */
 final class DeploymentRequest {
     private static final int MAX_PORT = 65_535;
 
@@ -27,10 +27,9 @@ final class DeploymentRequest {
     private final boolean hidden;
 
     /**
-     * @param name who asks, for messages; no two requests in force in one context have the same
-     * @param ports all ports that it takes because it asks for them by number
-     * @param starter starts it
-     * @param ender is told when it ends
+     * @param name the declaration site, for messages; unique within a context
+     * @param ports the fixed ports
+     * @param ender called before the deployment closes
      */
     DeploymentRequest(
             String name,
@@ -74,7 +73,7 @@ final class DeploymentRequest {
                 !open && ports.length == 0);
     }
 
-    /** The ports of the nodes: where one number is said, it is that of the first, and the others follow it. */
+    /** Expands a single port into consecutive ports for all nodes. */
     private static int[] taken(int[] told, int masters, int replicas) {
         return told.length == 1 ? following(told[0], masters * (1L + replicas)).toArray() : told;
     }
@@ -83,7 +82,6 @@ final class DeploymentRequest {
         return IntStream.rangeClosed(first, (int) Math.min(first + count - 1, MAX_PORT));
     }
 
-    /** What an annotation asks for that stands on {@code place}. */
     static DeploymentRequest of(RedisCluster wanted, String place) {
         return annotated(
                 "@RedisCluster on " + place,
@@ -102,7 +100,6 @@ final class DeploymentRequest {
                         wanted.customizer()));
     }
 
-    /** What an annotation asks for that stands on {@code place}. */
     static DeploymentRequest of(RedisStandalone wanted, String place) {
         return annotated(
                 "@RedisStandalone on " + place,
@@ -119,7 +116,6 @@ final class DeploymentRequest {
                         wanted.customizer()));
     }
 
-    /** What an annotation asks for that stands on {@code place}. */
     static DeploymentRequest of(RedisSentinel wanted, String place) {
         return annotated(
                 "@RedisSentinel on " + place,
@@ -151,25 +147,20 @@ final class DeploymentRequest {
         return lifecycle;
     }
 
-    /**
-     * Whether it surely is as new until somebody has it as a parameter. Else a field has it, others may know its ports, or
-     * a customizer may have given it a directory with data.
-     */
+    /** Returns true if the deployment is unchanged until it is injected: it has no field, fixed ports or customizer. */
     boolean isHidden() {
         return hidden;
     }
 
-    /** All ports that it takes because it asks for them by number. */
     int[] ports() {
         return ports.clone();
     }
 
-    /** Whether other classes of the run share what it asks for. */
     boolean isForTheRun() {
         return declared != null && lifecycle == DeploymentLifecycle.PER_RUN;
     }
 
-    /** What it asks for in so many words: of two that are for the run and equal in this, one starts for both. */
+    /** Returns the declared values. Equal {@code PER_RUN} declarations share one deployment. */
     DeclaredDeployment declared() {
         try {
             return Objects.requireNonNull(declared).get();
@@ -178,7 +169,6 @@ final class DeploymentRequest {
         }
     }
 
-    /** Starts what is asked for. */
     RedisDeployment start() {
         try {
             return starter.get();
@@ -191,7 +181,6 @@ final class DeploymentRequest {
         }
     }
 
-    /** Closes what it started. */
     void end(RedisDeployment deployment) {
         ender.accept(deployment);
         deployment.close();

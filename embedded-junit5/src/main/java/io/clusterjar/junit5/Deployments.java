@@ -11,18 +11,17 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
-/** The deployments of the contexts that run: found, or started when first asked for. */
+/** Finds the deployment of a context, and starts it on first use. */
 final class Deployments {
     private static final Namespace NAMESPACE = Namespace.create(Deployments.class);
-    /** How the last part of a template's id begins. */
+    /** The prefix of the last segment of a test template's ID. */
     private static final String TEMPLATE = "[test-template:";
 
     private Deployments() {}
 
     /**
-     * The deployment that is declared, for a context. For a test it is the test's turn from then on.
-     *
-     * @return nothing when it is one per test and this is no test
+     * Returns the declared deployment and, in a test, reserves it. Returns empty for a per-test deployment outside a
+     * test.
      */
     static Optional<DeploymentHolder> of(ExtensionContext context, Declared declared) {
         boolean isTest = isTest(context);
@@ -32,16 +31,13 @@ final class Deployments {
         return isTest ? Optional.of(started(context, declared)) : Optional.empty();
     }
 
-    /**
-     * Whether a context is of a test: not that of a template, in which JUnit asks for the arguments of its tests, and which
-     * lasts until all of them are over.
-     */
+    /** Excludes template contexts, which outlive all their invocations. */
     private static boolean isTest(ExtensionContext context) {
         String id = context.getUniqueId();
         return context.getTestMethod().isPresent() && !id.startsWith(TEMPLATE, id.lastIndexOf("/[") + 1);
     }
 
-    /** All that run for a context, those of annotations first; asking does not start one, nor begin a turn. */
+    /** Returns the running deployments, annotated ones first, without starting or reserving any. */
     static List<DeploymentHolder> running(ExtensionContext context) {
         List<Declared> declared =
                 new ArrayList<>(Declarations.in(context).stream().toList());
@@ -60,14 +56,13 @@ final class Deployments {
         return owner.flatMap(found -> found(found, key(declared, found), DeploymentHolder.class));
     }
 
-    /** The test that a context is of; of a dynamic test the one that made it. */
+    /** Returns the enclosing test context; for a dynamic test, that of its factory. */
     static Optional<ExtensionContext> test(ExtensionContext context) {
         return context.getTestMethod().isPresent()
                 ? Optional.of(context)
                 : context.getParent().flatMap(Deployments::test);
     }
 
-    /** Starts what a class asks for before its first test. */
     static void startedFor(Declared declared) {
         started(declared.context(), declared);
     }
@@ -104,7 +99,7 @@ final class Deployments {
         return key(declared.request().toString(), owner);
     }
 
-    /** A value of the context's own: a parent's must not count. */
+    /** Qualifies a key with the context, because store lookups fall back to the parent. */
     static String key(String what, ExtensionContext context) {
         return what + " of " + context.getUniqueId();
     }
@@ -113,7 +108,7 @@ final class Deployments {
         return computed(store(context), key, type, first);
     }
 
-    @SuppressWarnings("deprecation") // Its successor is in JUnit 6 only.
+    @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.
     private static <T> T computed(Store store, Object key, Class<T> type, Supplier<T> first) {
         return Objects.requireNonNull(store.getOrComputeIfAbsent(key, absent -> first.get(), type));
     }
@@ -122,12 +117,12 @@ final class Deployments {
         return Optional.ofNullable(store(context).get(key, type));
     }
 
-    /** That of the launcher's session: build tools have each class executed by itself within one. */
+    /** Uses the launcher session, because build tools execute each class separately within one session. */
     private static Store storeOfTheRun(ExtensionContext context) {
         try {
             return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, NAMESPACE);
         } catch (LinkageError e) {
-            throw new ExtensionConfigurationException("lifecycle=PER_RUN needs JUnit 5.13 or later", e);
+            throw new ExtensionConfigurationException("lifecycle=PER_RUN requires JUnit 5.13 or later", e);
         }
     }
 

@@ -8,14 +8,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-/** Hangs the state of the deployment on what a test fails with. */
+/** Attaches the deployment state to test failures. */
 final class FailureReport {
     private FailureReport() {}
 
     /**
-     * {@code failure} with the state of the deployment. A failed assertion becomes one of the same type, values, cause
-     * and stack trace whose message goes on with the state; any other exception stays itself and gets the state as a
-     * suppressed one. What the deployment's engine cannot do aborts the test.
+     * Returns {@code failure} with the deployment state. A plain assertion error is copied with an extended message;
+     * any other exception gets a suppressed exception. An engine limit aborts the test.
      */
     static Throwable explained(Throwable failure, ExtensionContext context) {
         if (failure instanceof EngineLimitException limit) {
@@ -25,7 +24,7 @@ final class FailureReport {
         return untold.isEmpty() ? failure : explained(failure, untold, context);
     }
 
-    /** Hangs the state on a failure that nobody can replace any more. */
+    /** Attaches the state to a failure that can no longer be replaced. */
     static void explain(Throwable failure, ExtensionContext context) {
         String untold = untold(failure, context);
         if (!untold.isEmpty()) {
@@ -33,7 +32,7 @@ final class FailureReport {
         }
     }
 
-    /** What is to be told of the deployments; nothing when it is told already, or nothing has failed. */
+    /** Returns the report, or an empty string if the test was aborted or the failure already has one. */
     private static String untold(Throwable failure, ExtensionContext context) {
         if (failure instanceof TestAbortedException || DeploymentState.isToldBy(failure)) {
             return "";
@@ -42,7 +41,6 @@ final class FailureReport {
         return running.isEmpty() ? "" : describe(running, failure, context);
     }
 
-    /** {@code failure} with this description. */
     static Throwable explained(Throwable failure, String description, ExtensionContext context) {
         if (failure instanceof AssertionError assertion && isPlain(assertion)) {
             return retold(assertion, description);
@@ -54,12 +52,12 @@ final class FailureReport {
     private static void suppress(Throwable failure, String description, ExtensionContext context) {
         DeploymentState state = new DeploymentState(description);
         failure.addSuppressed(state);
-        if (!DeploymentState.isToldBy(failure)) { // An exception may refuse suppressed ones.
+        if (!DeploymentState.isToldBy(failure)) { // Suppression can be disabled.
             context.publishReportEntry("redis", String.valueOf(state.getMessage()));
         }
     }
 
-    /** Of a subclass nobody knows how to make another one. */
+    /** Subclasses cannot be copied. */
     private static boolean isPlain(AssertionError failure) {
         return failure.getClass() == AssertionFailedError.class || failure.getClass() == AssertionError.class;
     }
@@ -81,7 +79,6 @@ final class FailureReport {
         return retold;
     }
 
-    /** All that run, each under its name when there are several. */
     private static String describe(List<DeploymentHolder> running, Throwable failure, ExtensionContext context) {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < running.size(); i++) {
@@ -89,22 +86,24 @@ final class FailureReport {
             if (running.size() > 1) {
                 out.append("--- ").append(holder.request()).append('\n');
             }
-            out.append(isToldBy(failure, running) ? "as told above\n" : state(holder))
+            out.append(isToldBy(failure, running) ? "see the state above\n" : state(holder))
                     .append(TimelineReport.of(holder.deployment().timeline(), i + 1, failure, context));
         }
         return out.toString();
     }
 
-    /** Whether a failure of our own assertions tells the state already. */
+    /** Returns true if the message of an AssertJ assertion already contains the state. */
+    @SuppressWarnings("deprecation") // Custom assertions may still use the released heading.
     private static boolean isToldBy(Throwable failure, List<DeploymentHolder> running) {
-        return running.size() == 1 && String.valueOf(failure.getMessage()).contains(StateInMessage.TITLE);
+        String message = String.valueOf(failure.getMessage());
+        return running.size() == 1 && (message.contains(DeploymentState.ASSERTION_TITLE) || message.contains(StateInMessage.TITLE));
     }
 
     private static String state(DeploymentHolder holder) {
         try {
             return holder.deployment().describe();
         } catch (RuntimeException e) {
-            return holder.request() + " cannot tell: " + e.getMessage() + "\n";
+            return holder.request() + ": state unavailable: " + e.getMessage() + "\n";
         }
     }
 }

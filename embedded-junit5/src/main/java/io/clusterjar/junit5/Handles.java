@@ -15,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 
-/** Parameters that are parts of the deployment. */
+/** Resolves parameters for the deployment and its parts. */
 final class Handles {
     private static final Set<Class<?>> TYPES = Set.of(
             EmbeddedCluster.class,
@@ -43,23 +43,23 @@ final class Handles {
             return node(request);
         }
         if (type == ClientView.class) {
-            return request.view().orElseThrow(() -> request.wrong("which view? Name it, as in @View(\"z1\")"));
+            return request.view().orElseThrow(() -> request.wrong("requires a view name, such as @View(\"z1\")"));
         }
         if (type == EmbeddedCluster.class) {
-            return request.cluster("EmbeddedCluster", "ask for EmbeddedRedis");
+            return request.cluster("EmbeddedCluster", "use EmbeddedRedis");
         }
         if (type == EmbeddedRedis.class) {
             if (!(deployment instanceof EmbeddedRedis)) {
-                throw request.wrong("EmbeddedRedis is a standalone deployment, but " + request.source() + " gives "
+                throw request.wrong("EmbeddedRedis is a standalone deployment, but " + request.source() + " starts "
                         + (request.isCluster()
-                                ? "a cluster; ask for EmbeddedCluster"
-                                : "one with sentinels; ask for EmbeddedSentinel"));
+                                ? "a cluster; use EmbeddedCluster"
+                                : "a Sentinel deployment; use EmbeddedSentinel"));
             }
             return deployment;
         }
         if (type == EmbeddedSentinel.class || type == SentinelNode.class) {
             if (!(deployment instanceof EmbeddedSentinel redis)) {
-                throw request.wrong("needs sentinels, but " + request.source() + " gives none; take @RedisSentinel");
+                throw request.wrong("requires sentinels, but " + request.source() + " starts none; use @RedisSentinel");
             }
             return type == EmbeddedSentinel.class ? redis : request.sentinel(redis);
         }
@@ -78,17 +78,17 @@ final class Handles {
         return type == Await.class ? deployment.await() : deployment;
     }
 
-    /** A node without a qualifier is the first master of a deployment without a cluster; a cluster has no such node. */
+    /** An unqualified node is the first master, except in a cluster, where a qualifier is required. */
     private static ClusterNode node(ParameterRequest request) {
         return request.node().orElseGet(() -> {
             if (request.isCluster()) {
-                throw request.wrong("which node? Say @Master(\"key\"), @Replica(\"key\") or @Node(\"node-1\")");
+                throw request.wrong("select a node with @Master(\"key\"), @Replica(\"key\") or @Node(\"node-1\")");
             }
             return request.deployment().node(0);
         });
     }
 
-    /** A journal in the store of a context, closed with it. */
+    /** A stored resource that JUnit closes with its context. */
     @SuppressWarnings("deprecation") // JUnit before 5.13 closes nothing else
     private record Running(Journal journal) implements ExtensionContext.Store.CloseableResource, AutoCloseable {
         @Override

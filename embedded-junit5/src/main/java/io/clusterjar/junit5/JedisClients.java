@@ -18,24 +18,18 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.providers.SentineledConnectionProvider;
 
-/**
- * Clients of Jedis, 4 to 8. The older have no {@code RedisClusterClient} and {@code RedisClient}, the newer no
- * {@code JedisPooled}; each is touched only where it is there.
- */
+/** Creates Jedis 4 to 8 clients. Version-specific types are loaded only if they are present. */
 final class JedisClients implements ClientLibrary {
-    /**
-     * How long an answer is waited for, as by Jedis itself. On a busy machine a healthy node may stand still for a
-     * second, and who asks again may count twice; a node that is paused holds up a request for two or three of these.
-     */
+    /** Jedis' default. With less, a stall on a busy machine could cause a retry that executes a command twice. */
     private static final int TIMEOUT_MS = 2_000;
 
-    /** The kernel takes connections for a node that is busy: only one that is cut off lets a client wait. */
+    /** Can be short, because the kernel accepts connections even while a node is busy. */
     private static final int CONNECT_TIMEOUT_MS = 1_000;
 
-    /** Attempts of a cluster client; from half of them on it renews its slots before each. */
+    /** After half of the attempts, a cluster client refreshes its slots before each retry. */
     private static final int ATTEMPTS = 20;
 
-    /** Pauses between attempts are parts of this: what is asked of a crashed node without successor fails in some 2 s. */
+    /** Also scales the backoff: a command for a crashed node without a successor fails after about 2 seconds. */
     private static final Duration ATTEMPTS_LAST = Duration.ofSeconds(10);
 
     private static final int CONNECTIONS = 64;
@@ -75,7 +69,7 @@ final class JedisClients implements ClientLibrary {
         }
     }
 
-    /** By reflection, because the Jedis that this is compiled with has it no more. */
+    /** Uses reflection, because Jedis 8 removed this class. */
     private static Client pooled(ClientRequest request) {
         try {
             Object client = Class.forName(PACKAGE + "JedisPooled", true, Jedis.class.getClassLoader())
@@ -83,11 +77,11 @@ final class JedisClients implements ClientLibrary {
                     .newInstance(first(request), config(request));
             return Client.of((AutoCloseable) client);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("JedisPooled could not be made", e);
+            throw new IllegalStateException("Failed to create JedisPooled", e);
         }
     }
 
-    /** By reflection, because the Jedis that this is compiled with has it no more. */
+    /** Uses reflection, because Jedis 8 removed this class. */
     private static Client sentineled(ClientRequest request) {
         try {
             Object client = Class.forName(PACKAGE + "JedisSentineled", true, Jedis.class.getClassLoader())
@@ -95,7 +89,7 @@ final class JedisClients implements ClientLibrary {
                     .newInstance(SentinelProvider.create(request));
             return Client.of((AutoCloseable) client);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("JedisSentineled could not be made", e);
+            throw new IllegalStateException("Failed to create JedisSentineled", e);
         }
     }
 
@@ -115,7 +109,6 @@ final class JedisClients implements ClientLibrary {
         return configBuilder(request, request.password()).build();
     }
 
-    /** Sentinels have a password of their own, if any. */
     private static JedisClientConfig sentinelConfig(ClientRequest request) {
         return configBuilder(request, request.sentinelPassword()).build();
     }
@@ -134,7 +127,7 @@ final class JedisClients implements ClientLibrary {
         return builder;
     }
 
-    @SuppressWarnings("deprecation") // Older versions know no other way.
+    @SuppressWarnings("deprecation") // Required for older Jedis versions.
     private static void secure(DefaultJedisClientConfig.Builder builder, Tls tls, boolean verifiesHostName) {
         SSLParameters checked = new SSLParameters();
         checked.setEndpointIdentificationAlgorithm(verifiesHostName ? "HTTPS" : "");

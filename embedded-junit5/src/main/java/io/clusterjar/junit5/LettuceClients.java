@@ -25,24 +25,21 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** Clients of Lettuce. Each has threads of its own, which end with it. */
+/** Creates Lettuce clients, each with its own threads. */
 final class LettuceClients implements ClientLibrary {
-    /**
-     * Lettuce keeps commands for a node that is gone until this has passed, or until the cluster holds the node for
-     * failed.
-     */
+    /** Lettuce queues commands for an unreachable node until this timeout expires or the node is marked FAIL. */
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
-    /** Each look at the topology shakes hands with every node, for which a busy machine needs longer. */
+    /** Each topology refresh needs a TLS handshake with every node. */
     private static final Duration TIMEOUT_OVER_TLS = Duration.ofSeconds(12);
 
-    /** One node that is silent holds up a look at the topology for so long. */
+    /** An unresponsive node delays a topology refresh by this long. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Duration CONNECT_TIMEOUT_OVER_TLS = Duration.ofSeconds(3);
 
     private static final Duration REFRESH_PERIOD = Duration.ofMillis(100);
     private static final Duration REFRESH_AFTER_TRIGGER = Duration.ofMillis(50);
-    /** So many handshakes ten times a second would keep a core busy, and on a busy machine none would come to its end. */
+    /** Reduces the refresh rate with TLS, where ten rounds of handshakes per second would saturate a core. */
     private static final int RARER_OVER_TLS = 10;
 
     private static final Duration MAX_RECONNECT_DELAY = Duration.ofMillis(100);
@@ -69,7 +66,7 @@ final class LettuceClients implements ClientLibrary {
         return request.cluster() ? cluster(request, resources, channels) : standalone(request, resources);
     }
 
-    @SuppressWarnings("deprecation") // The newest have these triggers on by themselves, others need to be told.
+    @SuppressWarnings("deprecation") // Only the latest Lettuce enables these triggers by default.
     private static Client cluster(ClientRequest request, ClientResources resources, LettuceChannels channels) {
         List<RedisURI> nodes = request.addresses().stream()
                 .map(address -> uri(address, request.password(), request))

@@ -7,16 +7,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * On a {@link io.clusterjar.ClusterNode}: the master of the slot that a key is in, as the cluster stands when the
- * parameter is resolved. The node stays the same when it loses that role.
+ * Selects a master for a {@link io.clusterjar.ClusterNode} or single-node client parameter. In a cluster, it selects
+ * the master that owns the key's slot when the parameter is resolved. The parameter refers to the same node after a
+ * failover.
  *
- * <p>With {@link RedisSentinel} it has the name of a master in place of a key, and may stand on a ready client, too: that
- * one then follows the master of that name.
+ * <p>With {@link RedisSentinel}, the value is a master name, and an annotated Sentinel client follows that master.
+ *
+ * @since 0.1.0
  */
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface Master {
-    /** The key, or the master's name. */
+    /** The key, or the master name with Sentinel. */
     String value();
 }

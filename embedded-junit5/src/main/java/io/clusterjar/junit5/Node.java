@@ -7,16 +7,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * On a {@link io.clusterjar.ClusterNode}: the node of that name; on a client of standalone Redis: the node that it
- * connects to.
+ * Selects a node by name for a {@link io.clusterjar.ClusterNode}, {@link io.clusterjar.SentinelNode} or single-node
+ * client parameter.
+ *
+ * @since 0.1.0
  */
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface Node {
     /**
-     * The node's name, as messages, timelines and plans of faults have it: {@code node-1} and so on, masters first. Its
-     * address or id does, too.
+     * The node name, such as {@code node-1} or {@code sentinel-1}. Masters are numbered first. For a Redis node, its
+     * address or ID is also accepted.
      */
     String value();
 }

@@ -17,14 +17,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 
-/** A parameter to be resolved: its type and qualifiers, and the deployment that it is about. */
+/** A parameter to resolve, with its qualifiers and its deployment. */
 final class ParameterRequest {
     private final ParameterContext parameter;
     private final ExtensionContext context;
     private final RedisDeployment deployment;
     private final String source;
 
-    /** About the deployment that is declared for the context, if one is. */
     ParameterRequest(ParameterContext parameter, ExtensionContext context, Optional<Declared> declared) {
         this.parameter = parameter;
         this.context = context;
@@ -35,11 +34,7 @@ final class ParameterRequest {
         checkQualifiers();
     }
 
-    /**
-     * About this deployment.
-     *
-     * @param source who asked for it, for messages
-     */
+    /** @param source the declaration site, for messages */
     ParameterRequest(ParameterContext parameter, ExtensionContext context, RedisDeployment deployment, String source) {
         this.parameter = parameter;
         this.context = context;
@@ -49,11 +44,11 @@ final class ParameterRequest {
     }
 
     private static String missing(Optional<Declared> declared) {
-        return declared.map(wanted -> "there is none here, because " + wanted.request()
-                        + " starts one for each test; ask for it in tests, @BeforeEach or @AfterEach")
+        return declared.map(wanted -> "no deployment is running, because " + wanted.request()
+                        + " starts one per test; declare the parameter on a test, @BeforeEach or @AfterEach")
                 .orElse(
-                        "neither @RedisCluster, @RedisStandalone nor @RedisSentinel stands on the method, its class or the classes "
-                                + "around it, and no extension of ours is registered there");
+                        "no deployment is declared; annotate the method or class with @RedisCluster, "
+                                + "@RedisStandalone or @RedisSentinel, or register an extension");
     }
 
     private void checkQualifiers() {
@@ -64,7 +59,7 @@ final class ParameterRequest {
             }
         }
         if (names.size() > 1) {
-            throw wrong("has " + String.join(" and ", names) + ", of which it can have one");
+            throw wrong("has " + String.join(" and ", names) + "; use only one");
         }
     }
 
@@ -88,31 +83,30 @@ final class ParameterRequest {
         return deployment() instanceof EmbeddedCluster;
     }
 
-    /** Who asked for the deployment, for messages. */
+    /** Returns the declaration site, for messages. */
     String source() {
         return source;
     }
 
-    /** The cluster, for a parameter that {@code what} describes. */
+    /** Returns the cluster, or throws an exception that names {@code what} and {@code remedy}. */
     EmbeddedCluster cluster(String what, String remedy) {
         if (deployment() instanceof EmbeddedCluster cluster) {
             return cluster;
         }
         if (deployment() instanceof EmbeddedSentinel) {
-            throw wrong(what + " needs a cluster, but " + source + " gives masters with sentinels; "
-                    + "ask for EmbeddedSentinel");
+            throw wrong(what + " requires a cluster, but " + source + " starts a Sentinel deployment; "
+                    + "use EmbeddedSentinel");
         }
-        throw wrong(what + " needs a cluster, but " + source + " gives a standalone deployment; " + remedy);
+        throw wrong(what + " requires a cluster, but " + source + " starts a standalone deployment; " + remedy);
     }
 
-    /** The node that a qualifier names. */
     Optional<ClusterNode> node() {
         Optional<Master> master = parameter.findAnnotation(Master.class);
         if (master.isPresent()) {
             if (deployment() instanceof EmbeddedSentinel redis) {
                 return Optional.of(named(() -> redis.masterNamed(master.get().value())));
             }
-            return Optional.of(named(() -> cluster("@Master", "ask for it with @Node(\"node-1\")")
+            return Optional.of(named(() -> cluster("@Master", "use @Node(\"node-1\")")
                     .masterOf(master.get().value())));
         }
         Optional<Replica> replica = parameter.findAnnotation(Replica.class);
@@ -120,7 +114,7 @@ final class ParameterRequest {
             if (deployment() instanceof EmbeddedSentinel redis) {
                 return Optional.of(named(() -> firstReplica(redis, replica.get().value())));
             }
-            return Optional.of(named(() -> cluster("@Replica", "ask for one with @Node(\"node-2\")")
+            return Optional.of(named(() -> cluster("@Replica", "use @Node(\"node-2\")")
                     .replicaOf(replica.get().value())));
         }
         return parameter
@@ -134,26 +128,23 @@ final class ParameterRequest {
                 .orElseThrow(() -> new IllegalStateException(master + " has no running replica"));
     }
 
-    /** The sentinel that {@code @Node} names, or the first one. */
     SentinelNode sentinel(EmbeddedSentinel redis) {
         String name = parameter.findAnnotation(Node.class).map(Node::value).orElse("sentinel-1");
         return redis.sentinels().stream()
                 .filter(sentinel -> sentinel.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> wrong("sentinel=" + name + " is none of " + redis.sentinels()));
+                .orElseThrow(() -> wrong("sentinel=" + name + " is not one of " + redis.sentinels()));
     }
 
-    /** Whether a qualifier names a node, and not a master by its name. */
+    /** Returns true if a qualifier selects a fixed node rather than a master name. */
     boolean isOfANode() {
         return parameter.isAnnotated(Node.class) || parameter.isAnnotated(Replica.class);
     }
 
-    /** The name that {@code @Master} has, which sentinels know. */
     Optional<String> masterName() {
         return parameter.findAnnotation(Master.class).map(Master::value);
     }
 
-    /** The view that a qualifier names. */
     Optional<ClientView> view() {
         return parameter
                 .findAnnotation(View.class)

@@ -21,12 +21,11 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A cluster client of Lettuce that can end without a word. Left to itself it logs a page of stack traces when it is
- * shut down while it looks at the topology, and a warning for each connection to a node that its cluster connection has
- * closed before.
+ * A Lettuce cluster client that shuts down without logging. Lettuce logs stack traces if it is shut down during a
+ * topology refresh, and a warning for each node connection that is already closed.
  */
 final class QuietLettuce extends RedisClusterClient {
-    /** For a look at the topology that has begun; it has time-outs of its own, which a busy machine makes longer. */
+    /** The maximum wait for a running topology refresh. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(1);
@@ -63,20 +62,17 @@ final class QuietLettuce extends RedisClusterClient {
                 .sum();
     }
 
-    /**
-     * Looks at the topology no more, and closes what tests have opened, so that there is nothing left to complain of at
-     * the shutdown.
-     */
+    /** Stops topology refreshes and closes the cluster connections before shutdown. */
     void quieten() {
         setOptions(ClusterClientOptions.builder()
                 .topologyRefreshOptions(new NoRefresh())
                 .build());
         suspendTopologyRefresh();
-        passTurns(); // whoever had begun to ask for a look has done so
-        passTurns(); // and that look has begun
+        passTurns(); // Pending refresh requests are now queued.
+        passTurns(); // The queued refresh has now started.
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (isTopologyRefreshInProgress() && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(LOOK_AGAIN.toNanos()); // nobody tells when it is over
+            LockSupport.parkNanos(LOOK_AGAIN.toNanos()); // Lettuce has no completion callback.
         }
         for (Closeable resource : List.copyOf(closeableResources)) {
             if (resource instanceof StatefulRedisClusterConnection
@@ -86,7 +82,7 @@ final class QuietLettuce extends RedisClusterClient {
         }
     }
 
-    /** Waits until each thread that looks are asked for and begun on has done what it had to do so far. */
+    /** Waits until each executor thread has run its queued tasks. */
     private void passTurns() {
         for (EventExecutor thread : getResources().eventExecutorGroup()) {
             thread.submit(() -> {}).awaitUninterruptibly(PATIENCE.toMillis());
@@ -101,10 +97,7 @@ final class QuietLettuce extends RedisClusterClient {
         }
     }
 
-    /**
-     * Neither now and then nor when something happens, in every version: older ones begin with no triggers, newer ones
-     * with all.
-     */
+    /** Disables periodic and adaptive refresh. The default triggers differ between Lettuce versions. */
     private static final class NoRefresh extends ClusterTopologyRefreshOptions {
         NoRefresh() {
             super(ClusterTopologyRefreshOptions.builder());

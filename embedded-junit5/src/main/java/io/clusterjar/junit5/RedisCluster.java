@@ -13,7 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Gives a test class, or one test, a Redis Cluster. Inherited by subclasses; may stand on an annotation of one's own:
+ * Starts a Redis Cluster for a test class or method. Subclasses inherit the annotation, and it can be used as a
+ * meta-annotation:
  *
  * <pre>{@code
  * @Retention(RUNTIME)
@@ -24,8 +25,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * class CartTest { ... }
  * }</pre>
  *
- * <p>A value that the cluster does not take fails the class, or the method, before it runs, with a message that names
- * it.
+ * <p>An invalid attribute fails the class or method before it runs. The package documentation lists the injectable
+ * parameters.
+ *
+ * @since 0.1.0
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -34,62 +37,60 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(ClusterjarExtension.class)
 @ResourceLock(providers = DeploymentLocks.class)
 public @interface RedisCluster {
-    /** How many masters, 1 or more; fail-overs need 3. */
+    /** The number of masters, at least 1. Automatic failover requires 3. */
     int masters() default 3;
 
-    /** How many replicas each master has, 0 or more. */
+    /** The number of replicas per master, at least 0. */
     int replicas() default 0;
 
     /**
-     * After how long without an answer a node is suspected: a number and {@code ms}, {@code s}, {@code m} or {@code h},
-     * as in {@code "500ms"} or {@code "15s"}. By default what the configuration says, which is 15 s.
+     * The {@code cluster-node-timeout}, as a number followed by {@code ms}, {@code s}, {@code m} or {@code h}, such as
+     * {@code "500ms"}. Defaults to the value in {@link #config}, or 15 seconds.
      */
     String nodeTimeout() default "";
 
-    /** How many replicas must have answered lately for a master to take writes. */
+    /** The number of connected replicas that a master requires to accept writes ({@code min-replicas-to-write}). */
     int minReplicasToWrite() default 0;
 
     /**
-     * Parameters of every node, each as {@code "name=value"}, under the names that {@code CONFIG GET} knows; and users,
-     * each as {@code "user=alice on >secret ~* +@read"}.
+     * Configuration parameters for every Redis node, each as {@code "name=value"}. Define an ACL user as
+     * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
 
-    /** The password of every node; ready clients know it. None by default. */
+    /** Sets the password of every Redis node. Injected clients use it automatically. The default is none. */
     String password() default "";
 
     /**
-     * Whether clients come by TLS, as {@link io.clusterjar.DeploymentBuilder#tls()} says; ready clients do, and
-     * {@link io.clusterjar.RedisDeployment#tls()} has what others need.
+     * Whether clients must connect with TLS. Injected clients are configured automatically;
+     * {@link io.clusterjar.RedisDeployment#tls()} returns the certificates for other clients.
      */
     boolean tls() default false;
 
     /**
-     * The nodes' ports: none, to have free ones chosen, which is best; the first, to have the others follow it; or one
-     * for each node, masters first.
+     * The ports of the Redis nodes: either the first of consecutive ports, or one port per node, masters first. By
+     * default, free ports are chosen.
      */
     int[] ports() default {};
 
     /**
-     * What the nodes are made of, as in {@code engine = NodeEngine.PROCESS}; by default what the system property
-     * {@value NodeEngine#PROPERTY} says, and nodes in this JVM without it. A test that asks for more than an engine can do
-     * is aborted.
+     * The engine that runs the nodes; at most one. Defaults to the system property {@value NodeEngine#PROPERTY}, or to
+     * embedded nodes. A test that uses a feature which the engine does not support is aborted.
      */
     NodeEngine[] engine() default {};
 
     /**
-     * Whether all that clients ask the nodes is written down: {@link io.clusterjar.RedisDeployment#journal} tells it,
-     * and a test that fails tells the last requests. A parameter of type {@link io.clusterjar.Journal} needs no such
-     * word; it begins with its test.
+     * Whether to record client requests from the start. A failure report then includes the latest requests. A
+     * {@link io.clusterjar.Journal} parameter works without this attribute and records from the start of its test.
      */
     boolean journal() default false;
 
     /**
-     * What attributes cannot say, such as a directory or a seed, says the builder itself; each class has a constructor
-     * without arguments.
+     * Customizers that configure the builder before the deployment starts, for options without an attribute. Each class
+     * needs a no-argument constructor.
      */
     Class<? extends DeploymentCustomizer<EmbeddedClusterBuilder>>[] customizer() default {};
 
-    /** How long it lives, and when it begins anew. On a method it lives for that method whatever this says. */
+    /** The lifetime of the deployment. Ignored on a method, which always gets its own deployment. */
     DeploymentLifecycle lifecycle() default DeploymentLifecycle.PER_CLASS;
 }

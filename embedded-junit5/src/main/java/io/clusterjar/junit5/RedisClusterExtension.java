@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Gives a test class a Redis Cluster by a field, as {@link RedisCluster} does by annotation: with the same parameters,
- * resets and reports of failures. For what is computed, or what only the deployment's own builder can say.
+ * A JUnit extension that starts a Redis Cluster, as a programmatic alternative to {@link RedisCluster}. It provides the
+ * same parameters, resets and failure reports.
  *
  * <pre>{@code
  * class CartTest {
@@ -23,34 +23,40 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>A static field has one cluster for the class, a field that is not static one for each test; with
- * {@code @TestInstance(PER_CLASS)}, where all tests have the same field, it is as a static one. A class may have
- * several such fields: then {@link #cluster()} gives what each of them runs, and parameters are refused. A nearer
- * annotation counts for parameters before a field does.
+ * <p>A static field provides one cluster per class. An instance field provides one per test, or one per class with
+ * {@code @TestInstance(PER_CLASS)}. If a class has several such fields, parameters are ambiguous and are rejected; use
+ * {@link #cluster()} instead. For parameters, an annotation on the same or a nearer element takes precedence over a
+ * field.
  *
- * <p>JUnit can be told by annotations only that tests must not run at once: where they run in parallel, a class with a
- * static field of this type needs {@code @Execution(SAME_THREAD)}, or {@link DeploymentLifecycle#PER_METHOD}.
+ * <p>A field cannot declare a resource lock. With parallel execution, a class with a static field therefore needs
+ * {@code @Execution(SAME_THREAD)} or {@link DeploymentLifecycle#PER_METHOD}.
+ *
+ * @since 0.1.0
  */
 public final class RedisClusterExtension extends RegisteredExtension<EmbeddedCluster> {
     private RedisClusterExtension(DeploymentLifecycle lifecycle, Supplier<EmbeddedCluster> starter) {
         super(lifecycle, starter);
     }
 
-    /** Says what cluster it gives: three masters without replicas by default. */
+    /** Returns a builder. The default is three masters without replicas. */
     public static Builder builder() {
         return new Builder();
     }
 
     /**
-     * The cluster that runs.
+     * Returns the running cluster.
      *
-     * @throws IllegalStateException when none runs, or several do, because tests run in parallel
+     * @throws IllegalStateException if no cluster is running, or if parallel tests are running several
      */
     public EmbeddedCluster cluster() {
         return deployment();
     }
 
-    /** Says what cluster an extension gives. Values are checked as they are given. */
+    /**
+     * A builder for the extension. Each method validates its argument immediately. Not thread-safe.
+     *
+     * @since 0.1.0
+     */
     public static final class Builder extends RegisteredExtension.Builder<EmbeddedClusterBuilder, Builder> {
         private Builder() {
             super(EmbeddedCluster::builder);
@@ -61,22 +67,22 @@ public final class RedisClusterExtension extends RegisteredExtension<EmbeddedClu
             return this;
         }
 
-        /** How many masters, 1 or more; fail-overs need 3. 3 by default. */
+        /** Sets the number of masters, at least 1. The default is 3, the minimum for automatic failover. */
         public Builder masters(int count) {
             return with(cluster -> cluster.masters(count));
         }
 
-        /** How many replicas each master has, 0 or more. 0 by default. */
+        /** Sets the number of replicas per master, at least 0. The default is 0. */
         public Builder replicas(int count) {
             return with(cluster -> cluster.replicas(count));
         }
 
-        /** After how long without an answer a node is suspected, 1 ms or more. 15 s by default. */
+        /** Sets {@code cluster-node-timeout}, at least 1 millisecond. The default is 15 seconds. */
         public Builder nodeTimeout(Duration timeout) {
             return with(cluster -> cluster.nodeTimeout(timeout));
         }
 
-        /** The extension, for a field with {@code @RegisterExtension}. */
+        /** Creates the extension. Assign it to a {@code @RegisterExtension} field. */
         public RedisClusterExtension build() {
             Supplier<EmbeddedClusterBuilder> complete = complete();
             return new RedisClusterExtension(lifecycle, () -> complete.get().start());

@@ -12,20 +12,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Gives a test class, or one test, masters and replicas that sentinels watch. Inherited by subclasses; may stand on an
- * annotation of one's own.
+ * Starts masters, replicas and sentinels for a test class or method. Subclasses inherit the annotation, and it can be
+ * used as a meta-annotation.
  *
  * <pre>{@code
  * @RedisSentinel(replicas = 2)
  * class OrdersTest {
  *     @Test
- *     void takesOrdersWhenTheMasterDies(EmbeddedSentinel redis, @Master("mymaster") ClusterNode master, UnifiedJedis jedis) {
+ *     void survivesFailover(EmbeddedSentinel redis, @Master("mymaster") ClusterNode master, UnifiedJedis jedis) {
  *         master.crash();
  *         redis.await().fastForward().masterOf("mymaster").isNot(master);
  *         jedis.set("order:1", "book");
  *     }
  * }
  * }</pre>
+ *
+ * @since 0.1.0
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -34,63 +36,70 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(ClusterjarExtension.class)
 @ResourceLock(providers = DeploymentLocks.class)
 public @interface RedisSentinel {
-    /** The names under which clients ask for the masters; one master each. */
+    /** The master names. One master is started for each name. */
     String[] masters() default {"mymaster"};
 
-    /** How many replicas each master has, 0 or more. */
+    /** The number of replicas per master, at least 0. */
     int replicas() default 1;
 
-    /** How many sentinels watch the masters, 1 or more; fail-overs need more than half of them. */
+    /** The number of sentinels, at least 1. A failover requires a majority of them. */
     int sentinels() default 3;
 
-    /** How many sentinels have to agree that a master is down; 0, the default, is more than half of them. */
+    /** The number of sentinels that must agree that a master is down. The default, 0, selects a majority. */
     int quorum() default 0;
 
     /**
-     * After how long without an answer a server counts as down: a number and {@code ms}, {@code s}, {@code m} or
-     * {@code h}, as in {@code "5s"}. By default what the configuration says, which is 30 s.
+     * The {@code down-after-milliseconds} option, as a number followed by {@code ms}, {@code s}, {@code m} or
+     * {@code h}, such as {@code "5s"}. Defaults to the value in {@link #sentinelConfig}, or 30 seconds.
      */
     String downAfter() default "";
 
-    /** How many replicas must have answered lately for a master to take writes. */
+    /** The number of connected replicas that a master requires to accept writes ({@code min-replicas-to-write}). */
     int minReplicasToWrite() default 0;
 
     /**
-     * Parameters of every Redis node, each as {@code "name=value"}, under the names that {@code CONFIG GET} knows; and
-     * users, each as {@code "user=alice on >secret ~* +@read"}.
+     * Configuration parameters for every Redis node, each as {@code "name=value"}. Define an ACL user as
+     * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
 
     /**
-     * Options of every sentinel, each as {@code "name=value"}, as {@link EmbeddedSentinelBuilder#sentinelConfig} takes
-     * them: {@code "parallel-syncs=2"}.
+     * Options for every sentinel, each as {@code "name=value"}, such as {@code "parallel-syncs=2"}.
+     *
+     * @see EmbeddedSentinelBuilder#sentinelConfig
      */
     String[] sentinelConfig() default {};
 
-    /** The password of every node; sentinels and ready clients know it. None by default. */
+    /** The password of every Redis node, or empty for none. Injected clients use it automatically. */
     String password() default "";
 
-    /** Whether clients come by TLS, to nodes and sentinels, as {@link io.clusterjar.DeploymentBuilder#tls()} says. */
+    /**
+     * Whether clients must connect with TLS. Injected clients are configured automatically;
+     * {@link io.clusterjar.RedisDeployment#tls()} returns the certificates for other clients.
+     */
     boolean tls() default false;
 
-    /** The Redis nodes' ports: none, to have free ones chosen; the first; or one for each, masters first. */
+    /**
+     * The ports of the Redis nodes: either the first of consecutive ports, or one port per node, masters first. By
+     * default, free ports are chosen.
+     */
     int[] ports() default {};
 
-    /** The port of the first sentinel; the others' follow. 0, the default, lets free ones be chosen. */
+    /** The first of the sentinels' consecutive ports. The default, 0, selects free ports. */
     int sentinelPort() default 0;
 
     /**
-     * Whether all that clients ask the nodes is written down: {@link io.clusterjar.RedisDeployment#journal} tells it,
-     * and a test that fails tells the last requests.
+     * Whether to record client requests from the start. {@link io.clusterjar.RedisDeployment#journal} returns them, and
+     * a failure report includes the latest.
      */
     boolean journal() default false;
 
     /**
-     * What attributes cannot say, such as a directory or a seed, says the builder itself; each class has a constructor
-     * without arguments.
+     * Customizers that configure the builder before the deployment starts, for options without an attribute. Each class
+     * needs a no-argument constructor.
      */
     Class<? extends DeploymentCustomizer<EmbeddedSentinelBuilder>>[] customizer() default {};
 
-    /** How long it lives, and when it begins anew. On a method it lives for that method whatever this says. */
+    /** The lifetime of the deployment. Ignored on a method, which always gets its own deployment. */
     DeploymentLifecycle lifecycle() default DeploymentLifecycle.PER_CLASS;
 }

@@ -6,35 +6,41 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Gives a test class masters, replicas and sentinels by a field, as {@link RedisSentinel} does by annotation; all that
- * {@link RedisClusterExtension} says holds here as well.
+ * A JUnit extension that starts masters, replicas and sentinels, as a programmatic alternative to
+ * {@link RedisSentinel}. See {@link RedisClusterExtension} for lifecycle and parallel execution.
  *
  * <pre>{@code
  * @RegisterExtension
  * static final RedisSentinelExtension REDIS =
  *         RedisSentinelExtension.builder().masters("mymaster", "orders").replicas(2).build();
  * }</pre>
+ *
+ * @since 0.1.0
  */
 public final class RedisSentinelExtension extends RegisteredExtension<EmbeddedSentinel> {
     private RedisSentinelExtension(DeploymentLifecycle lifecycle, Supplier<EmbeddedSentinel> starter) {
         super(lifecycle, starter);
     }
 
-    /** Says what it gives: one master with one replica and three sentinels by default. */
+    /** Returns a builder. The default is one master, one replica and three sentinels. */
     public static Builder builder() {
         return new Builder();
     }
 
     /**
-     * The deployment that runs.
+     * Returns the running deployment.
      *
-     * @throws IllegalStateException when none runs, or several do, because tests run in parallel
+     * @throws IllegalStateException if no deployment is running, or if parallel tests are running several
      */
     public EmbeddedSentinel redis() {
         return deployment();
     }
 
-    /** Says what deployment an extension gives. Values are checked as they are given. */
+    /**
+     * A builder for the extension. Each method validates its argument immediately. Not thread-safe.
+     *
+     * @since 0.1.0
+     */
     public static final class Builder extends RegisteredExtension.Builder<EmbeddedSentinelBuilder, Builder> {
         private Builder() {
             super(EmbeddedSentinel::builder);
@@ -45,32 +51,32 @@ public final class RedisSentinelExtension extends RegisteredExtension<EmbeddedSe
             return this;
         }
 
-        /** The names of the masters. {@code mymaster} by default. */
+        /** Sets the master names. The default is {@code mymaster}. */
         public Builder masters(String... names) {
             return with(redis -> redis.masters(names));
         }
 
-        /** How many replicas each master has, 0 or more. 1 by default. */
+        /** Sets the number of replicas per master, at least 0. The default is 1. */
         public Builder replicas(int count) {
             return with(redis -> redis.replicas(count));
         }
 
-        /** How many sentinels watch the masters, 1 or more. 3 by default. */
+        /** Sets the number of sentinels, at least 1. The default is 3. */
         public Builder sentinels(int count) {
             return with(redis -> redis.sentinels(count));
         }
 
-        /** How many sentinels have to agree that a master is down. More than half of them by default. */
+        /** Sets the number of sentinels that must agree that a master is down. The default is a majority. */
         public Builder quorum(int count) {
             return with(redis -> redis.quorum(count));
         }
 
-        /** After how long without an answer a server counts as down, 1 ms or more. 30 s by default. */
+        /** Sets {@code down-after-milliseconds}, at least 1 millisecond. The default is 30 seconds. */
         public Builder downAfter(Duration time) {
             return with(redis -> redis.downAfter(time));
         }
 
-        /** The extension, for a field with {@code @RegisterExtension}. */
+        /** Creates the extension. Assign it to a {@code @RegisterExtension} field. */
         public RedisSentinelExtension build() {
             Supplier<EmbeddedSentinelBuilder> complete = complete();
             return new RedisSentinelExtension(lifecycle, () -> complete.get().start());

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Gives a test class, or one test, a standalone Redis, with replicas if wanted. Inherited by subclasses; may stand on
- * an annotation of one's own.
+ * Starts a standalone Redis with optional replicas for a test class or method. Subclasses inherit the annotation, and
+ * it can be used as a meta-annotation.
  *
  * <pre>{@code
  * @RedisStandalone
@@ -27,6 +27,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  *     }
  * }
  * }</pre>
+ *
+ * @since 0.1.0
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -35,53 +37,51 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(ClusterjarExtension.class)
 @ResourceLock(providers = DeploymentLocks.class)
 public @interface RedisStandalone {
-    /** How many replicas the master has, 0 or more. */
+    /** The number of replicas per master, at least 0. */
     int replicas() default 0;
 
-    /** How many replicas must have answered lately for the master to take writes. */
+    /** The number of connected replicas that a master requires to accept writes ({@code min-replicas-to-write}). */
     int minReplicasToWrite() default 0;
 
     /**
-     * Parameters of every node, each as {@code "name=value"}, under the names that {@code CONFIG GET} knows; and users,
-     * each as {@code "user=alice on >secret ~* +@read"}.
+     * Configuration parameters for every Redis node, each as {@code "name=value"}. Define an ACL user as
+     * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
 
-    /** The password of every node; ready clients know it. None by default. */
+    /** Sets the password of every Redis node. Injected clients use it automatically. The default is none. */
     String password() default "";
 
     /**
-     * Whether clients come by TLS, as {@link io.clusterjar.DeploymentBuilder#tls()} says; ready clients do, and
-     * {@link io.clusterjar.RedisDeployment#tls()} has what others need.
+     * Whether clients must connect with TLS. Injected clients are configured automatically;
+     * {@link io.clusterjar.RedisDeployment#tls()} returns the certificates for other clients.
      */
     boolean tls() default false;
 
     /**
-     * The nodes' ports: none, to have free ones chosen; the master's, to have the replicas' follow it; or one for each
-     * node.
+     * The ports of the Redis nodes: either the first of consecutive ports, or one port per node, masters first. By
+     * default, free ports are chosen.
      */
     int[] ports() default {};
 
     /**
-     * What the nodes are made of, as in {@code engine = NodeEngine.PROCESS}; by default what the system property
-     * {@value NodeEngine#PROPERTY} says, and nodes in this JVM without it. A test that asks for more than an engine can do
-     * is aborted.
+     * The engine that runs the nodes; at most one. Defaults to the system property {@value NodeEngine#PROPERTY}, or to
+     * embedded nodes. A test that uses a feature which the engine does not support is aborted.
      */
     NodeEngine[] engine() default {};
 
     /**
-     * Whether all that clients ask the nodes is written down: {@link io.clusterjar.RedisDeployment#journal} tells it,
-     * and a test that fails tells the last requests. A parameter of type {@link io.clusterjar.Journal} needs no such
-     * word; it begins with its test.
+     * Whether to record client requests from the start. A failure report then includes the latest requests. A
+     * {@link io.clusterjar.Journal} parameter works without this attribute and records from the start of its test.
      */
     boolean journal() default false;
 
     /**
-     * What attributes cannot say, such as a directory or a seed, says the builder itself; each class has a constructor
-     * without arguments.
+     * Customizers that configure the builder before the deployment starts, for options without an attribute. Each class
+     * needs a no-argument constructor.
      */
     Class<? extends DeploymentCustomizer<EmbeddedRedisBuilder>>[] customizer() default {};
 
-    /** How long it lives, and when it begins anew. On a method it lives for that method whatever this says. */
+    /** The lifetime of the deployment. Ignored on a method, which always gets its own deployment. */
     DeploymentLifecycle lifecycle() default DeploymentLifecycle.PER_CLASS;
 }

@@ -5,34 +5,40 @@ import io.clusterjar.EmbeddedRedisBuilder;
 import java.util.function.Supplier;
 
 /**
- * Gives a test class a standalone Redis by a field, as {@link RedisStandalone} does by annotation; all that
- * {@link RedisClusterExtension} says holds here as well.
+ * A JUnit extension that starts a standalone Redis, as a programmatic alternative to {@link RedisStandalone}. See
+ * {@link RedisClusterExtension} for lifecycle and parallel execution.
  *
  * <pre>{@code
  * @RegisterExtension
  * static final RedisStandaloneExtension SESSIONS = RedisStandaloneExtension.builder().replicas(1).build();
  * }</pre>
+ *
+ * @since 0.1.0
  */
 public final class RedisStandaloneExtension extends RegisteredExtension<EmbeddedRedis> {
     private RedisStandaloneExtension(DeploymentLifecycle lifecycle, Supplier<EmbeddedRedis> starter) {
         super(lifecycle, starter);
     }
 
-    /** Says what deployment it gives: one node by default. */
+    /** Returns a builder. The default is a single node. */
     public static Builder builder() {
         return new Builder();
     }
 
     /**
-     * The deployment that runs.
+     * Returns the running deployment.
      *
-     * @throws IllegalStateException when none runs, or several do, because tests run in parallel
+     * @throws IllegalStateException if no deployment is running, or if parallel tests are running several
      */
     public EmbeddedRedis redis() {
         return deployment();
     }
 
-    /** Says what deployment an extension gives. Values are checked as they are given. */
+    /**
+     * A builder for the extension. Each method validates its argument immediately. Not thread-safe.
+     *
+     * @since 0.1.0
+     */
     public static final class Builder extends RegisteredExtension.Builder<EmbeddedRedisBuilder, Builder> {
         private Builder() {
             super(EmbeddedRedis::builder);
@@ -43,12 +49,12 @@ public final class RedisStandaloneExtension extends RegisteredExtension<Embedded
             return this;
         }
 
-        /** How many replicas the master has, 0 or more. 0 by default. */
+        /** Sets the number of replicas per master, at least 0. The default is 0. */
         public Builder replicas(int count) {
             return with(redis -> redis.replicas(count));
         }
 
-        /** The extension, for a field with {@code @RegisterExtension}. */
+        /** Creates the extension. Assign it to a {@code @RegisterExtension} field. */
         public RedisStandaloneExtension build() {
             Supplier<EmbeddedRedisBuilder> complete = complete();
             return new RedisStandaloneExtension(lifecycle, () -> complete.get().start());

@@ -12,9 +12,9 @@ import org.redisson.config.Config;
 import org.redisson.config.SentinelServersConfig;
 import org.redisson.config.SslVerificationMode;
 
-/** Clients of Redisson. */
+/** Creates Redisson clients. */
 final class RedissonClients implements ClientLibrary {
-    /** How long an answer is waited for. Redisson does not ask again for what may have been done, such as an INCR. */
+    /** The response timeout. Redisson does not retry a command that may have been executed. */
     private static final int TIMEOUT_MS = 2_000;
 
     private static final int CONNECT_TIMEOUT_MS = 2_000;
@@ -53,7 +53,7 @@ final class RedissonClients implements ClientLibrary {
             patient(servers, request)
                     .setMasterName(request.master())
                     .setScanInterval(SCAN_INTERVAL_MS)
-                    .setCheckSentinelsList(urls.length > 1) // it wants two, where one was asked for
+                    .setCheckSentinelsList(urls.length > 1) // The check requires two sentinels.
                     .setMasterConnectionMinimumIdleSize(1)
                     .setMasterConnectionPoolSize(CONNECTIONS)
                     .setSlaveConnectionMinimumIdleSize(1)
@@ -75,11 +75,11 @@ final class RedissonClients implements ClientLibrary {
         try {
             return file.toUri().toURL();
         } catch (MalformedURLException e) {
-            throw new IllegalStateException("file=" + file + " has no address", e);
+            throw new IllegalStateException("file=" + file + " cannot be converted to a URL", e);
         }
     }
 
-    @SuppressWarnings("deprecation") // Older versions know the password and TLS here and nowhere else.
+    @SuppressWarnings("deprecation") // Required for older Redisson versions.
     private static <T extends BaseConfig<T>> T patient(T servers, ClientRequest request) {
         servers.setTimeout(TIMEOUT_MS).setConnectTimeout(CONNECT_TIMEOUT_MS).setRetryAttempts(ATTEMPTS);
         if (!request.password().isEmpty()) {

@@ -21,8 +21,8 @@ import org.junit.platform.commons.support.ModifierSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * An extension that a test registers by a field. In force from the first context on in which JUnit calls it: its class
- * when the field is static, a test when it is not.
+ * Base class for {@code @RegisterExtension} fields. The extension is active from the first context in which JUnit calls
+ * it: the class for a static field, or the test for an instance field.
  */
 abstract sealed class RegisteredExtension<D extends RedisDeployment> extends DeploymentExtension
         permits RedisClusterExtension, RedisStandaloneExtension, RedisSentinelExtension {
@@ -35,9 +35,6 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         this.starter = starter;
     }
 
-    // ---- for tests
-
-    /** The one that runs. */
     final D deployment() {
         List<D> all = List.copyOf(running);
         if (all.size() == 1) {
@@ -45,15 +42,13 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         }
         throw new IllegalStateException(
                 all.isEmpty()
-                        ? "nothing runs yet, or any more: there is one from @BeforeAll on when the field is static, "
-                                + "and from @BeforeEach on when it is not"
+                        ? "No deployment is running: it is available from @BeforeAll for a static field, "
+                                + "and from @BeforeEach for an instance field"
                         : all.size()
-                                + " run at once, of tests or classes in parallel; take the deployment as a parameter");
+                                + " deployments are running in parallel; inject the deployment as a parameter");
     }
 
-    // ---- for JUnit
-
-    /** An instance that lives as long as its class is made before {@link #beforeAll}. */
+    /** A per-class test instance is created before {@link #beforeAll}. */
     @Override
     public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context) {
         if (context.getTestMethod().isEmpty()) {
@@ -79,7 +74,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         return Registrations.of(this, context);
     }
 
-    /** The first of several answers for all. */
+    /** The first of several extensions handles all parameters. */
     @Override
     boolean counts(ExtensionContext context) {
         List<Registration> counting = Registrations.counting(context);
@@ -90,14 +85,13 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         List<Registration> counting = Registrations.counting(context);
         if (counting.size() > 1) {
-            throw new ParameterResolutionException("parameter " + parameter.getParameter() + ": of which deployment, "
+            throw new ParameterResolutionException("parameter " + parameter.getParameter() + ": ambiguous between "
                     + counting.stream().map(found -> found.declared().request()).toList()
-                    + "? Ask the field for what it runs");
+                    + "; get the deployment from the extension field");
         }
         return super.resolveParameter(parameter, context);
     }
 
-    /** What it asks for in a context. */
     final DeploymentRequest request(ExtensionContext context) {
         String name = getClass().getSimpleName() + " " + name(context);
         return new DeploymentRequest(name, lifecycle, new int[0], this::start, running::remove);
@@ -109,7 +103,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         return deployment;
     }
 
-    /** The field that holds it, for messages; where no field does, its number among all that are in force. */
+    /** Returns the field name for messages, or a number if no field holds this extension. */
     private String name(ExtensionContext context) {
         return context.getTestClass().stream()
                 .flatMap(
@@ -134,10 +128,10 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
     }
 
     /**
-     * What both kinds can be told. Values are checked as they are given.
+     * Options shared by the extension builders. Each method validates its argument immediately.
      *
-     * @param <B> the deployment's own builder
-     * @param <S> the builder itself
+     * @param <B> the type of the deployment builder
+     * @param <S> the type of this builder
      */
     abstract static sealed class Builder<B extends DeploymentBuilder<B>, S extends Builder<B, S>>
             permits RedisClusterExtension.Builder, RedisStandaloneExtension.Builder, RedisSentinelExtension.Builder {
@@ -151,35 +145,35 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
 
         abstract S self();
 
-        /** Notes a setting, after a builder that nobody needs has taken it: what cannot be, is said where it stands. */
+        /** Validates a setting on a throwaway builder, then records it. */
         final S with(DeploymentCustomizer<B> setting) {
             setting.customize(fresh.get());
             return customize(setting);
         }
 
-        /** A parameter of every node, under the name that {@code CONFIG GET} knows it by. */
+        /** Sets a configuration parameter on every Redis node, using its {@code CONFIG GET} name. */
         public S config(String name, String value) {
             return with(builder -> builder.config(name, value));
         }
 
-        /** The password of every node; ready clients know it. None by default. */
+        /** Sets the password of every Redis node. Injected clients use it automatically. The default is none. */
         public S password(String password) {
             return with(builder -> builder.password(password));
         }
 
-        /** Lets clients come by TLS only; ready clients do. */
+        /** Requires TLS for client connections. Injected clients are configured automatically. */
         public S tls() {
             return with(DeploymentBuilder::tls);
         }
 
-        /** How many replicas must have answered lately for a master to take writes. 0 by default. */
+        /** Sets the number of connected replicas that a master requires to accept writes. The default is 0. */
         public S minReplicasToWrite(int count) {
             return with(builder -> builder.minReplicasToWrite(count));
         }
 
         /**
-         * Says all else to the deployment's own builder, each time before one starts: a lambda may use what is not
-         * there yet when the field is set, such as a static {@code @TempDir}.
+         * Adds a customizer that configures the deployment's builder before each start. It can therefore use values
+         * that are set after the field is initialised, such as a static {@code @TempDir}.
          */
         public S customize(DeploymentCustomizer<B> customizer) {
             customizers.add(customizer);
@@ -187,22 +181,20 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
         }
 
         /**
-         * When a deployment that a class shares begins anew: {@link DeploymentLifecycle#PER_CLASS}, before each test,
-         * by default. A field that is not static has one for each test, whatever this says, unless the class has one
-         * instance for all.
+         * Sets the lifetime of the deployment. The default is {@link DeploymentLifecycle#PER_CLASS}. An instance field
+         * always provides one deployment per test, unless the class uses {@code @TestInstance(PER_CLASS)}.
          *
-         * @throws IllegalArgumentException for {@link DeploymentLifecycle#PER_RUN}: who else asks for the same can be seen
-         *     of annotations only
+         * @throws IllegalArgumentException for {@link DeploymentLifecycle#PER_RUN}, which only annotations support
          */
         public S lifecycle(DeploymentLifecycle lifecycle) {
             if (lifecycle == DeploymentLifecycle.PER_RUN) {
-                throw new IllegalArgumentException("lifecycle=PER_RUN is for annotations only");
+                throw new IllegalArgumentException("lifecycle=PER_RUN is supported only by annotations");
             }
             this.lifecycle = lifecycle;
             return self();
         }
 
-        /** A new builder of deployments for each start, told everything. */
+        /** Returns a supplier of fully configured builders, one per start. */
         final Supplier<B> complete() {
             List<DeploymentCustomizer<B>> all = List.copyOf(customizers);
             return () -> {

@@ -7,16 +7,15 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** The extensions that tests have registered themselves, in the contexts from which on they are in force. */
+/** Tracks the programmatically registered extensions of each context. */
 final class Registrations {
     private static final String KEY = "registered";
 
     private Registrations() {}
 
-    /** An extension in force, and what it asks for there. */
     record Registration(RegisteredExtension<?> extension, Declared declared) {}
 
-    /** Notes that an extension is in force from this context on, unless it is from one around it. */
+    /** Registers an extension for a context, unless it is already active there. */
     static void add(RegisteredExtension<?> extension, ExtensionContext context) {
         if (of(extension, context).isEmpty()) {
             Declared declared = new Declared(extension.request(context), context);
@@ -26,7 +25,6 @@ final class Registrations {
         }
     }
 
-    /** What an extension asks for in a context, if it is in force there. */
     static Optional<Declared> of(RegisteredExtension<?> extension, ExtensionContext context) {
         return in(context).stream()
                 .filter(found -> found.extension() == extension)
@@ -34,7 +32,7 @@ final class Registrations {
                 .findFirst();
     }
 
-    /** All that are in force in a context, the nearest first. */
+    /** Returns the active extensions, nearest first. */
     static List<Registration> in(ExtensionContext context) {
         List<Registration> all = new ArrayList<>(at(context));
         context.getParent().ifPresent(parent -> all.addAll(in(parent)));
@@ -42,8 +40,8 @@ final class Registrations {
     }
 
     /**
-     * Those that parameters of a context are about: the ones of the nearest place where somebody asks for a deployment.
-     * None when an annotation does so there, because what a field holds can be had from the field.
+     * Returns the extensions that resolve parameters: those of the nearest declaring context, or none if an annotation
+     * declares a deployment there.
      */
     static List<Registration> counting(ExtensionContext context) {
         if (context.getElement().flatMap(Declarations::on).isPresent()) {
@@ -59,7 +57,7 @@ final class Registrations {
                 .orElse(List.of());
     }
 
-    /** Those of one context, in the order in which JUnit called them. */
+    /** The extensions of one context, in call order. */
     private record Registered(List<Registration> all) {
         Registered() {
             this(new CopyOnWriteArrayList<>());

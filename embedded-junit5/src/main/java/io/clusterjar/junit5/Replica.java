@@ -7,13 +7,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * On a {@link io.clusterjar.ClusterNode}: a replica of the master of the slot that a key is in, the first in the nodes'
- * order, as the cluster stands when the parameter is resolved.
+ * Selects a replica for a {@link io.clusterjar.ClusterNode} or single-node client parameter. It selects the first
+ * replica of the node that {@link Master} would select when the parameter is resolved.
+ *
+ * @since 0.1.0
  */
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface Replica {
-    /** The key. */
+    /** The key, or the master name with Sentinel. */
     String value();
 }

@@ -8,9 +8,8 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisClusterOperationException;
 
 /**
- * How long a command may be tried again, in virtual time. Jedis' executor reckons it by the JVM's clock, and nobody can
- * look on when a command begins; so it is told from what the executor asks for: another command than before on this
- * thread, or the same one after all its attempts, begins anew.
+ * Enforces a command's retry deadline in virtual time. Jedis has no hook for the start of a command, so it is inferred:
+ * a different command on the thread, or the same one after its last attempt, starts a new deadline.
  */
 final class RetryDeadline {
     private static final String EXCEEDED = "Cluster retry deadline exceeded.";
@@ -19,12 +18,11 @@ final class RetryDeadline {
     private final Duration longest;
     private final int maxAttempts;
 
-    @SuppressWarnings("ThreadLocalUsage") // each client has its own, and goes with its run
+    @SuppressWarnings("ThreadLocalUsage") // One per client, discarded with its run.
     private final ThreadLocal<@Nullable Tried> current = new ThreadLocal<>();
 
-    /** A command that is being tried. */
     private static final class Tried {
-        /** Null where nobody knows yet which: any node may run it. */
+        /** Null for a keyless command until it is sent. */
         @Nullable
         CommandArguments command;
 
@@ -46,14 +44,14 @@ final class RetryDeadline {
         this.maxAttempts = maxAttempts;
     }
 
-    /** An attempt begins: a connection is wanted. */
+    /** Records an attempt that requests a connection. */
     void connecting(CommandArguments command) {
         begin(command).connected = true;
     }
 
     /**
-     * An attempt may begin of a command that any node may run: somebody wants to see the nodes. Others want that as
-     * well, and never say that they have done; so the time counts from the last attempt before the first pause.
+     * Records a possible attempt of a keyless command. Other callers also list the nodes and never report completion,
+     * so the deadline runs from the last attempt before the first pause.
      */
     void connectingToAny() {
         Tried tried = current.get();
@@ -70,7 +68,7 @@ final class RetryDeadline {
         tried.connected = true;
     }
 
-    /** A command is sent; without {@link #connecting} before it is an attempt after a redirect, or one to each node. */
+    /** Records a send. Without a preceding {@link #connecting}, it follows a redirect or is part of a broadcast. */
     void sending(CommandArguments command) {
         Tried tried = current.get();
         if (tried != null && tried.command == null) {
@@ -94,12 +92,12 @@ final class RetryDeadline {
         return tried;
     }
 
-    /** The command was answered, or will not be tried again. */
+    /** Records that the command completed or will not be retried. */
     void ended() {
         current.remove();
     }
 
-    /** {@code pause}, or what is left of the time if that is less. */
+    /** Returns {@code pause}, capped at the remaining time. */
     Duration atMost(Duration pause) {
         Tried tried = current.get();
         if (tried == null) {
@@ -112,7 +110,7 @@ final class RetryDeadline {
 
     private Duration left(Tried tried) {
         Duration left = Duration.between(clock.get(), tried.deadline);
-        if (left.isNegative() || left.isZero()) { // at the very moment, too: otherwise it would never pass
+        if (left.isNegative() || left.isZero()) { // Includes zero, or virtual time would never pass the deadline.
             ended();
             throw new JedisClusterOperationException(EXCEEDED);
         }

@@ -5,24 +5,22 @@ import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
+import io.clusterjar.time.Durations;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.opentest4j.TestAbortedException;
 
-/**
- * Plays the test of one seed: starts its cluster, resolves its parameters, runs its body inside the simulation, and
- * explains its failure.
- */
+/** Runs one seed: starts the cluster, resolves parameters, runs the method in the simulation and reports a failure. */
 final class SeedPlayer implements ParameterResolver, InvocationInterceptor {
     private static final Namespace NAMESPACE = Namespace.create(SeedPlayer.class);
     private static final String WORKLOAD = "workload";
@@ -31,15 +29,13 @@ final class SeedPlayer implements ParameterResolver, InvocationInterceptor {
     private final Function<Simulation, PreparedRun> which;
     private @Nullable SeedShrinker shrinker;
 
-    /**
-     * @param which starts the run that is wanted
-     */
+    /** @param which prepares the run */
     SeedPlayer(SimulationRequest request, Function<Simulation, PreparedRun> which) {
         this.request = request;
         this.which = which;
     }
 
-    /** An instance is made for one seed, so that its constructor may have that seed's cluster. */
+    /** Creates an instance per seed, so that its constructor can receive that seed's cluster. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
@@ -90,20 +86,20 @@ final class SeedPlayer implements ParameterResolver, InvocationInterceptor {
         }
     }
 
-    /** The faults that matter, or how to find them; nothing where there are too few to choose from. */
+    /** Returns the shrunk failure or a hint on how to shrink it. Empty if there are fewer than two faults. */
     private String least(SeedResult result, Throwable failure, Method method, ExtensionContext context) {
         int faults = result.plan().steps().size();
         if (faults < 2) {
             return "";
         }
         if (!SeedShrinker.isWanted(context)) {
-            return "which of the " + faults + " faults matter: -D" + SeedShrinker.PARAMETER + "=true\n";
+            return "to shrink the " + faults + " faults, run with -D" + SeedShrinker.PARAMETER + "=true\n";
         }
         shrinker = new SeedShrinker(context, method);
-        return shrinker.least(request.simulation(), result, failure) + "before it was shrunk:\n";
+        return shrinker.least(request.simulation(), result, failure) + "before shrinking:\n";
     }
 
-    /** What the test's own code threw is shown as it is. */
+    /** Unwraps exceptions thrown by the test's own code. */
     private static Throwable cause(InvariantViolation violation) {
         Throwable cause = violation.getCause();
         return cause != null && violation.invariant().equals(WORKLOAD)
@@ -115,12 +111,12 @@ final class SeedPlayer implements ParameterResolver, InvocationInterceptor {
             SeedResult result, PreparedRun prepared, Throwable failure, ExtensionContext context) {
         StringBuilder out = new StringBuilder();
         out.append("seed ").append(result.seed());
-        out.append(", after ").append(result.violatedAt().toMillis()).append(" ms; it alone: -D");
+        out.append(" failed after ").append(Durations.format(result.violatedAt())).append("; reproduce with -D");
         out.append(
                         result.hasFaultsOfItsSeed()
                                 ? SimulatedSeeds.SEED_PARAMETER + "=" + result.seed() + " or CLUSTERJAR_SEED="
                                         + result.seed()
-                                : SimulatedSeeds.REPLAY_PARAMETER + " with")
+                                : SimulatedSeeds.REPLAY_PARAMETER + " set to")
                 .append('\n');
         result.remark().ifPresent(remark -> out.append(remark).append('\n'));
         out.append(result.replayLine()).append('\n');
@@ -140,14 +136,13 @@ final class SeedPlayer implements ParameterResolver, InvocationInterceptor {
         }
     }
 
-    /** Its own: before JUnit 5.12 a constructor's parameters are asked for in the context of the class, as all seeds' are. */
-    @SuppressWarnings("deprecation") // Its successor is in JUnit 6 only.
+    /** Keyed by this player, because JUnit before 5.12 resolves constructor parameters in the shared class context. */
+    @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.
     private Playing playing(ExtensionContext context) {
         return context.getStore(NAMESPACE).getOrComputeIfAbsent(this, key -> new Playing(start()), Playing.class);
     }
 
-    /** A run in the store of its test, closed with it. */
-    @SuppressWarnings("deprecation") // Its successor is in JUnit 6 only.
+    @SuppressWarnings("deprecation") // The replacement exists only in JUnit 6.
     private static final class Playing implements ExtensionContext.Store.CloseableResource, AutoCloseable {
         private final PreparedRun prepared;
         private final List<AutoCloseable> closeables = new ArrayList<>();

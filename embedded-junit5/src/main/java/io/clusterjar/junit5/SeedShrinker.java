@@ -4,6 +4,7 @@ import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;
 import io.clusterjar.simulation.Simulation;
+import io.clusterjar.time.Durations;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,19 +14,16 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Finds the faults that matter to a test that fails: runs its method again and again, each time with fewer, and keeps
- * what still fails in the same way, at the same place.
+ * Shrinks a failure: reruns the method with fewer faults, and keeps plans that fail with the same exception type at the
+ * same line.
  */
 final class SeedShrinker {
-    /**
-     * The JUnit configuration parameter, or system property, that asks for it: it takes up to some hundred runs for
-     * each failure.
-     */
+    /** The setting that enables shrinking. It is opt-in because it can take hundreds of runs per failure. */
     static final String PARAMETER = "clusterjar.shrink";
 
     private final ExtensionContext context;
     private final Method method;
-    /** Of one run at a time: there may be thousands. */
+    /** The resources of the current run only. */
     private final List<AutoCloseable> closeables = new ArrayList<>();
 
     private @Nullable Run current;
@@ -41,27 +39,22 @@ final class SeedShrinker {
                 .orElse(false);
     }
 
-    /** The run that the method's parameters are to be of now; null when the test itself runs. */
+    /** Returns the current shrinking run, or null during the original run. */
     @Nullable
     Run current() {
         return current;
     }
 
-    /** What the parameters of that run have open. */
     List<AutoCloseable> closeables() {
         return closeables;
     }
 
-    /**
-     * Tells the least of a failure, and writes its timeline.
-     *
-     * @param failure what the test failed with
-     */
+    /** Shrinks the failure, writes its timeline and returns the report. */
     String least(Simulation simulation, SeedResult result, Throwable failure) {
         try {
             Shrunk shrunk = simulation
                     .workload(run -> {
-                        SimulatedParameters.close(closeables); // of the run before
+                        SimulatedParameters.close(closeables); // Resources of the previous run.
                         run.thread(method.getName(), () -> playAgain(run, failure));
                     })
                     .shrink(result);
@@ -69,7 +62,7 @@ final class SeedShrinker {
                     + TimelineReport.ofLeast(
                             shrunk.simulation().timelineOf(shrunk.after()), result.seed(), failure, context);
         } catch (IllegalArgumentException e) {
-            return "it cannot be shrunk, for it does not fail again when only the method is run again: "
+            return "cannot shrink, because the failure does not recur when only the test method is rerun: "
                     + e.getMessage() + "\n";
         } finally {
             SimulatedParameters.close(closeables);
@@ -80,11 +73,11 @@ final class SeedShrinker {
     private static String describe(Shrunk shrunk) {
         SeedResult least = shrunk.after();
         StringBuilder out = new StringBuilder();
-        out.append("shrunk in ").append(shrunk.runs()).append(" runs: of ");
-        out.append(shrunk.before().plan().steps().size()).append(" faults these matter, and it fails after ");
-        out.append(least.violatedAt().toMillis()).append(" ms; it alone: -D");
+        out.append("shrunk in ").append(shrunk.runs()).append(" runs from ");
+        out.append(shrunk.before().plan().steps().size()).append(" faults to those below; fails after ");
+        out.append(Durations.format(least.violatedAt())).append("; reproduce with -D");
         out.append(SimulatedSeeds.REPLAY_PARAMETER)
-                .append(" with\n")
+                .append(" set to\n")
                 .append(least.replayLine())
                 .append('\n');
         least.plan().steps().forEach(step -> out.append("  fault ").append(step).append('\n'));
@@ -98,11 +91,11 @@ final class SeedShrinker {
         } catch (Exception | AssertionError e) {
             if (e.getClass() == first.getClass() && place(e).equals(place(first))) {
                 throw e;
-            } // another failure is no smaller form of this one
+            } // A different failure does not count.
         }
     }
 
-    /** Where in the test it was thrown. */
+    /** Returns the topmost stack frame in the test class. */
     private Optional<StackTraceElement> place(Throwable failure) {
         String test = method.getDeclaringClass().getName();
         return Arrays.stream(failure.getStackTrace())

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that runs once for each of many seeds, with a cluster of its own in virtual time each time. Its body is plain
- * blocking code: hours pass in milliseconds while it waits, and the same seed gives the same run.
+ * Runs a test method as a deterministic simulation, once per seed. Each run has its own cluster in virtual time. The
+ * method contains ordinary blocking code, and the same seed always produces the same run.
  *
  * <pre>{@code
  * @SimulatedCluster(replicas = 1, faults = "standard", seeds = "1..200")
  * void losesNoOrder(Run run, RedisClusterClient jedis) {
- *     Orders orders = new Orders(jedis);            // the application's own class
+ *     Orders orders = new Orders(jedis);            // application code
  *     while (!run.isOver()) {
  *         orders.place("book");
  *         run.sleep(Duration.ofSeconds(1));
@@ -27,24 +27,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>Each seed is a test of its own, named {@code seed 17}. Where one fails, its message says how to run it alone: with
- * the configuration parameter or system property {@value SimulatedSeeds#SEED_PARAMETER}, as in
- * {@code -Dclusterjar.seed=17}; and it tells the faults, how the cluster stood, and where the timeline is. With
- * {@code -Dclusterjar.shrink=true} it is run again with ever fewer of the faults, and the message begins with those
- * that matter, often one or two; that calls the test's method again and again on the same instance, without
- * {@code @BeforeEach}. A replay line whose faults are not the seed's own, as a shrunken one has, goes into
- * {@value SimulatedSeeds#REPLAY_PARAMETER}. All three can be said by the environment, too: {@code CLUSTERJAR_SEED=17}.
+ * <p>Each seed is a separate test, named like {@code seed 17}. A failure message contains the faults, the cluster state
+ * and the path of the timeline. Use {@code -Dclusterjar.seed=17} to run one seed, or {@code clusterjar.replay} to run a
+ * replay line. With {@code -Dclusterjar.shrink=true}, a failing run is reduced to the faults that cause the failure.
+ * Shrinking calls the method repeatedly on the same instance, without {@code @BeforeEach}. These settings can also be
+ * JUnit configuration parameters or environment variables, such as {@code CLUSTERJAR_SEED}.
  *
- * <p>A run: the cluster starts and is whole, parameters are resolved, {@code @BeforeEach} runs. Then the faults begin,
- * and the body runs on a thread of the simulation. When it returns, or {@link #duration} is over, everything is healed
- * and {@code Run.isOver()} says so; a body that goes on must come to its end. The cluster must converge, invariants
- * look at the end, {@code @AfterEach} runs. More threads are {@code run.thread(..)}.
+ * <p>A run starts the cluster, resolves the parameters and calls {@code @BeforeEach}. Fault injection then begins, and
+ * the method runs on a simulated thread; {@code run.thread(..)} starts further threads. When the method returns or
+ * {@link #duration} elapses, all faults are healed and {@code Run.isOver()} returns true. The method must then return.
+ * Finally, the cluster must converge, the invariants are checked, and {@code @AfterEach} runs.
  *
- * <p>Parameters: {@code Run}; {@code EmbeddedCluster}, {@code Network}, {@code ClusterClock}, {@code Await},
- * {@code ClusterNode} with {@link Master}, {@link Replica} or {@link Node}, {@code ClientView} with {@link View};
- * {@code SimulatedClient}, several if wanted, each a client of its own; {@code History}, to which those then write; of
- * Jedis, on the class path in version 7 or 8, {@code UnifiedJedis}, {@code RedisClusterClient}, {@code JedisCluster},
- * and {@code Jedis} with a node's qualifier, as {@link SimulatedJedis} makes them.
+ * <p>The injectable parameters are {@code Run}, {@code EmbeddedCluster}, {@code Network}, {@code ClusterClock},
+ * {@code Await}, {@code Journal}, {@code ClusterNode} (with {@link Master}, {@link Replica} or {@link Node}),
+ * {@code ClientView} (with {@link View}), any number of {@code SimulatedClient}s, and {@code History}, in which those
+ * clients then record their operations. With Jedis 7 or 8, {@link SimulatedJedis} also provides {@code UnifiedJedis},
+ * {@code RedisClusterClient}, {@code JedisCluster} and, with a node qualifier, {@code Jedis}.
+ *
+ * @since 0.1.0
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -52,54 +52,53 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestTemplate
 @ExtendWith(SimulatedClusterExtension.class)
 public @interface SimulatedCluster {
-    /** How many masters, 1 or more; fail-overs need 3. */
+    /** The number of masters, at least 1. Automatic failover requires 3. */
     int masters() default 3;
 
-    /** How many replicas each master has, 0 or more. */
+    /** The number of replicas per master, at least 0. */
     int replicas() default 1;
 
     /**
-     * After how long without an answer a node is suspected: a number and {@code ms}, {@code s}, {@code m} or {@code h}.
-     * By default 15 s.
+     * The {@code cluster-node-timeout}, as a number followed by {@code ms}, {@code s}, {@code m} or {@code h}, such as
+     * {@code "500ms"}. Defaults to the value in {@link #config}, or 15 seconds.
      */
     String nodeTimeout() default "";
 
-    /** How many replicas must have answered lately for a master to take writes. */
+    /** The number of connected replicas that a master requires to accept writes ({@code min-replicas-to-write}). */
     int minReplicasToWrite() default 0;
 
     /**
-     * Parameters of every node, each as {@code "name=value"}, under the names that {@code CONFIG GET} knows; and users,
-     * each as {@code "user=alice on >secret ~* +@read"}.
+     * Configuration parameters for every Redis node, each as {@code "name=value"}. Define an ACL user as
+     * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
 
     /**
-     * What attributes cannot say, such as a directory or a seed, says the builder itself; each class has a constructor
-     * without arguments.
+     * Customizers that configure the builder before the deployment starts, for options without an attribute. Each class
+     * needs a no-argument constructor.
      */
     Class<? extends DeploymentCustomizer<EmbeddedClusterBuilder>>[] customizer() default {};
 
-    /** Which seeds: numbers and ranges, as in {@code "1..100"} or {@code "7, 100..120"}; 10,000 at most. */
+    /** The seeds, as numbers and ranges such as {@code "1..100"} or {@code "7, 100..120"}; at most 10,000. */
     String seeds() default "1..10";
 
     /**
-     * What is broken: nothing by default, so that the test breaks what it likes; {@code "standard"} for a mix that is
-     * drawn for each seed, also as {@code "standard perMinute=12 crash=0"}, see
-     * {@link io.clusterjar.simulation.plan.FaultMix}; or the steps of a plan, as a replay line has them, such as
-     * {@code "@5000+20000 crash master(cart:42)"}. A plan may name clients: a Jedis is {@code client(jedis)}, a
-     * {@code SimulatedClient} is {@code client(client)}, and what has a {@link View} has its name.
+     * The faults to inject; none by default. The value is a {@link io.clusterjar.simulation.plan.FaultMix}, such as
+     * {@code "standard"} or {@code "standard perMinute=12 crash=0"}, or a fault plan, such as {@code "@5000+20000 crash
+     * master(cart:42)"}. In a plan, a Jedis client is {@code client(jedis)}, a {@code SimulatedClient} is
+     * {@code client(client)}, and a client with {@link View} has the name of its view.
      */
     String faults() default "";
 
     /**
-     * How long there are faults, at most, in cluster time: a number and {@code ms}, {@code s}, {@code m} or {@code h}.
-     * By default a minute, and an hour where the test makes its own faults.
+     * The maximum length of the fault phase in virtual time, as a number followed by {@code ms}, {@code s}, {@code m}
+     * or {@code h}. The default is one minute, or one hour if {@link #faults} is empty.
      */
     String duration() default "";
 
-    /** What must hold; each has a constructor without arguments. */
+    /** The invariants to check. Each class needs a no-argument constructor. */
     Class<? extends Invariant>[] invariants() default {};
 
-    /** What else is to be said of the simulation; each has a constructor without arguments. */
+    /** Callbacks that configure the simulation further, in order. Each class needs a no-argument constructor. */
     Class<? extends SimulationSetup>[] setup() default {};
 }

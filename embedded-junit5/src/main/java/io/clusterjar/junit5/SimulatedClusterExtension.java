@@ -12,11 +12,12 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * What stands behind {@link SimulatedCluster}, which registers it; nobody needs to name it. It makes a test of each
- * seed.
+ * The JUnit extension that creates one test per seed. {@link SimulatedCluster} registers it automatically.
+ *
+ * @since 0.1.0
  */
 public final class SimulatedClusterExtension implements TestTemplateInvocationContextProvider {
-    /** JUnit makes it. */
+    /** Creates the extension. Called by JUnit. */
     public SimulatedClusterExtension() {}
 
     @Override
@@ -51,7 +52,6 @@ public final class SimulatedClusterExtension implements TestTemplateInvocationCo
         }
     }
 
-    /** Whether a context is of a simulated test. */
     static boolean isSimulated(ExtensionContext context) {
         return context.getTestMethod().flatMap(SimulatedClusterExtension::on).isPresent();
     }
@@ -60,7 +60,6 @@ public final class SimulatedClusterExtension implements TestTemplateInvocationCo
         return AnnotationSupport.findAnnotation(method, SimulatedCluster.class);
     }
 
-    /** The test of one seed. */
     private record SeedInvocation(String name, SeedPlayer player) implements TestTemplateInvocationContext {
         @Override
         public String getDisplayName(int invocationIndex) {

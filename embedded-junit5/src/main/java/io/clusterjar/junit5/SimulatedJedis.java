@@ -5,6 +5,7 @@ import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SimulatedThread;
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -15,61 +16,44 @@ import redis.clients.jedis.JedisSocketFactory;
 import redis.clients.jedis.RedisClusterClient;
 
 /**
- * Real Jedis, 7 or 8, inside a simulation: its own code, over sockets of the virtual network. So code that takes a
- * Jedis runs in virtual time, under faults, from a seed.
+ * A factory for Jedis 7 or 8 clients that use the virtual network of a simulation. Application code that uses Jedis can
+ * then run deterministically in virtual time.
  *
  * <pre>{@code
  * run.thread("orders", () -> {
  *     try (RedisClusterClient jedis = SimulatedJedis.cluster(run)) {
- *         new Orders(jedis).place("book");       // the application's own class
+ *         new Orders(jedis).place("book");       // application code
  *     }
  * });
  * }</pre>
  *
- * <p>To be used by threads of the simulation, or by the thread that owns a cluster in virtual time; there it lets time
- * pass.
+ * <p>Use the clients on simulated threads, or on the thread that owns the virtual-time cluster. On the owning thread, a
+ * blocking call advances the clock. Instances are immutable; do not share one between threads.
  *
- * <h2>What is Jedis' own, and what is not</h2>
+ * <h2>Differences from plain Jedis</h2>
  *
- * <p>Commands, protocol, pools of connections, slots, redirects, renewal of the slots and the count of attempts are
- * Jedis'. Where Jedis would look at the JVM's clock or chance the simulation decides, so that the same seed gives the
- * same run:
+ * Jedis itself handles the protocol, pooling, slot cache, redirects and attempt count. Socket timeouts use virtual
+ * time. The random backoff between attempts is replaced by a fixed {@link #pause}, and retries end after
+ * {@link #attempts} or {@link #maxTotalRetriesDuration}. Nodes are tried in address order instead of random order.
+ * Pools are unbounded and do not check idle connections, and there is no periodic topology refresh.
  *
- * <ul>
- *   <li>Time-outs of sockets ({@code connectionTimeoutMillis}, {@code socketTimeoutMillis}) are in virtual time.
- *   <li>Between attempts Jedis draws a pause from {@code ThreadLocalRandom} and the real time that is left of
- *       {@code       maxTotalRetriesDuration}, and sleeps in real time. Here the pause is always {@link #pause}, in
- *       virtual time, and the attempts end with {@link #attempts} or with {@link #maxTotalRetriesDuration}, in virtual
- *       time as well.
- *   <li>Where Jedis shuffles nodes (a command without a key, the renewal of slots when no connection works) it takes
- *       them in the order of their addresses.
- *   <li>Pools grow as they need and check no idle connections: neither waits in real time, and there are no threads.
- *       There is no periodic refresh of the topology.
- * </ul>
+ * <h2>Limits</h2>
  *
- * <h2>What stays outside</h2>
+ * A pipeline across several nodes uses its own threads, which the simulation rejects; pass a same-thread executor to
+ * {@code pipelined(ExecutorService)}. Client-side caching, token-based authentication and failover between deployments
+ * are not supported. Threads that hold a shared lock during commands can deadlock; see {@link SimulatedThread}.
  *
- * <ul>
- *   <li>A cluster pipeline over several nodes sends from threads of its own, which the simulation refuses: give {@code
- *       pipelined(ExecutorService)} one that runs tasks in place.
- *   <li>Client-side caching, token-based authentication and failover between several deployments have clocks and
- *       threads of their own, and are not for a simulation.
- *   <li>Two threads that share a lock around commands may stop each other for real: see {@link SimulatedThread}.
- * </ul>
- *
- * <p>Not for use by several threads; what it makes is, as far as Jedis says so. Immutable.
+ * @since 0.1.0
  */
 public final class SimulatedJedis {
-    /** How often a cluster client tries a command unless said otherwise: as Jedis does. */
+    /** The default number of attempts per command, as in Jedis. */
     public static final int DEFAULT_ATTEMPTS = 5;
 
-    /** How long a cluster client pauses before it tries again a second time, unless said otherwise. */
+    /** The default pause between attempts. */
     public static final Duration DEFAULT_PAUSE = Duration.ofMillis(500);
 
-    /** Longer than any run. */
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
 
-    /** Longest time that can be said. */
     private static final Duration LONGEST = Duration.ofDays(50 * 365);
 
     private static final String DEFAULT_NAME = "jedis";
@@ -96,21 +80,17 @@ public final class SimulatedJedis {
         this.retriesDuration = retriesDuration;
     }
 
-    // ---- in short
-
-    /** A cluster client, which stands at the client endpoint {@code jedis}. */
+    /** Creates a cluster client that uses the client view {@code jedis}. */
     public static RedisClusterClient cluster(Run run) {
         return in(run.cluster()).clusterClient();
     }
 
-    /** A connection to one node, from the client endpoint {@code jedis}. */
+    /** Creates a connection to one node that uses the client view {@code jedis}. */
     public static Jedis node(Run run, ClusterNode node) {
         return in(run.cluster()).jedis(node);
     }
 
-    // ---- in full
-
-    /** Clients of a cluster in virtual time, with Jedis' presets and the cluster's password. */
+    /** Returns a factory for a virtual-time cluster, with Jedis' defaults and the cluster's password. */
     public static SimulatedJedis in(EmbeddedCluster cluster) {
         DefaultJedisClientConfig.Builder presets = DefaultJedisClientConfig.builder();
         if (!cluster.password().isEmpty()) {
@@ -120,36 +100,41 @@ public final class SimulatedJedis {
                 cluster, cluster.clientView(DEFAULT_NAME), presets.build(), DEFAULT_ATTEMPTS, DEFAULT_PAUSE, FOR_EVER);
     }
 
-    /** The same, standing at the endpoint of that name: faults concern it through {@code cluster.clientView(name)}. */
+    /**
+     * Returns a copy that uses the client view {@code name}. Faults can target it with
+     * {@code cluster.clientView(name)}.
+     */
     public SimulatedJedis named(String name) {
         return new SimulatedJedis(cluster, cluster.clientView(name), config, attempts, pause, retriesDuration);
     }
 
     /**
-     * The same with this configuration in place of all presets: time-outs, password, protocol and what else Jedis lets
-     * one say. TLS is not spoken.
+     * Returns a copy with this client configuration, which replaces all defaults, including the password. TLS is not
+     * supported.
      */
     public SimulatedJedis config(JedisClientConfig newConfig) {
         return new SimulatedJedis(cluster, view, newConfig, attempts, pause, retriesDuration);
     }
 
     /**
-     * The same with so many attempts of a cluster client for a command.
+     * Returns a copy with this maximum number of attempts per cluster command.
      *
-     * @param count 1 or more
+     * @param count at least 1
+     * @throws IllegalArgumentException if {@code count} is out of range
      */
     public SimulatedJedis attempts(int count) {
         if (count < 1) {
-            throw new IllegalArgumentException("count=" + count + " is not 1 or more");
+            throw new IllegalArgumentException("count=" + count + " must be at least 1");
         }
         return new SimulatedJedis(cluster, view, config, count, pause, retriesDuration);
     }
 
     /**
-     * The same with this pause of a cluster client, after the second attempt in a row that failed to connect, and each
-     * further one.
+     * Returns a copy with this pause between attempts. A cluster client pauses after the second consecutive connection
+     * failure and after each further one.
      *
-     * @param length zero to 50 years, of cluster time
+     * @param length zero to 50 years of virtual time
+     * @throws IllegalArgumentException if {@code length} is out of range
      */
     public SimulatedJedis pause(Duration length) {
         check("length", length);
@@ -157,11 +142,11 @@ public final class SimulatedJedis {
     }
 
     /**
-     * The same with this much time for all attempts of a cluster client for a command, as Jedis'
-     * {@code maxTotalRetriesDuration}; there is no such limit unless it is said here. Looked at before each attempt and
-     * each pause.
+     * Returns a copy with this time limit for all attempts of a cluster command. The limit is checked before each
+     * attempt and pause. By default there is no limit.
      *
-     * @param longest zero to 50 years, of cluster time
+     * @param longest zero to 50 years of virtual time
+     * @throws IllegalArgumentException if {@code longest} is out of range
      */
     public SimulatedJedis maxTotalRetriesDuration(Duration longest) {
         check("longest", longest);
@@ -170,14 +155,14 @@ public final class SimulatedJedis {
 
     private static void check(String name, Duration value) {
         if (value.isNegative()) {
-            throw new IllegalArgumentException(name + "=" + value + " is negative");
+            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must not be negative");
         }
         if (value.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(name + "=" + value + " is more than fifty years, " + LONGEST);
+            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must be at most 50 years");
         }
     }
 
-    /** A cluster client. It asks for the slots at once. */
+    /** Creates a cluster client, which loads the slot map immediately. */
     public RedisClusterClient clusterClient() {
         VirtualClusterProvider provider = provider();
         return RedisClusterClient.builder()
@@ -188,7 +173,7 @@ public final class SimulatedJedis {
                 .build();
     }
 
-    /** A cluster client of the older kind. It asks for the slots at once. */
+    /** Creates a legacy {@code JedisCluster} client, which loads the slot map immediately. */
     @SuppressWarnings("deprecation")
     public JedisCluster jedisCluster() {
         VirtualClusterProvider provider = provider();
@@ -200,12 +185,12 @@ public final class SimulatedJedis {
                 .build();
     }
 
-    /** A connection to one node, without a pool. */
+    /** Creates an unpooled connection to one node. */
     public Jedis jedis(ClusterNode node) {
         return new Jedis(sockets(new HostAndPort(node.host(), node.port())), config);
     }
 
-    /** What opens sockets to an address, for clients that are put together by hand. */
+    /** Returns a factory for virtual sockets to {@code address}, for building a custom client. */
     public JedisSocketFactory sockets(HostAndPort address) {
         return new VirtualSocketFactory(view, address, config);
     }

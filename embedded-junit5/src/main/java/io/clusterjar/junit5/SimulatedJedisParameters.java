@@ -2,7 +2,7 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.simulation.Run;
 
-/** Parameters that are Jedis' clients. Loaded only where there is one. */
+/** Resolves Jedis parameters of simulated tests. Loaded only when a test has one. */
 final class SimulatedJedisParameters {
     private SimulatedJedisParameters() {}
 
@@ -14,7 +14,7 @@ final class SimulatedJedisParameters {
             case "Jedis" ->
                 jedis.jedis(request.node()
                         .orElseThrow(() -> request.wrong(
-                                "which node? Say @Master(\"key\"), @Replica(\"key\") or @Node(\"node-1\")")));
+                                "select a node with @Master(\"key\"), @Replica(\"key\") or @Node(\"node-1\")")));
             case "JedisCluster" -> jedis.jedisCluster();
             default -> jedis.clusterClient();
         };

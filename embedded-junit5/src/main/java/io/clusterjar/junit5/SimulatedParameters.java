@@ -29,7 +29,7 @@ final class SimulatedParameters {
                 || CLIENTS.contains(parameter.getParameter().getType().getName());
     }
 
-    /** @param closeables gets what is to be closed after the run */
+    /** @param closeables receives the resources to close after the run */
     static Object resolve(
             ParameterContext parameter,
             ExtensionContext context,
@@ -55,10 +55,10 @@ final class SimulatedParameters {
         }
         if (!CLIENTS.contains(type.getName())) {
             throw request.wrong(type.getName()
-                    + " cannot live in virtual time: its threads and its clock are out of the seed's "
-                    + "reach. Here a test can have Run, SimulatedClient, History, EmbeddedCluster, "
-                    + "ClusterNode, Network, ClusterClock, Await, ClientView, and of Jedis UnifiedJedis, "
-                    + "RedisClusterClient, JedisCluster and Jedis; other clients are for @RedisCluster, in "
+                    + " is not supported in virtual time, because it uses its own threads and "
+                    + "clock. Supported parameters: Run, SimulatedClient, History, EmbeddedCluster, "
+                    + "ClusterNode, Network, ClusterClock, Await, ClientView, and Jedis' UnifiedJedis, "
+                    + "RedisClusterClient, JedisCluster and Jedis; use @RedisCluster to run other clients in "
                     + "real time");
         }
         try {
@@ -68,12 +68,12 @@ final class SimulatedParameters {
         } catch (LinkageError e) {
             throw new ParameterResolutionException(
                     "parameter " + parameter.getParameter()
-                            + ": Jedis is not on the class path in a version that has what is needed: " + e,
+                            + ": simulations require Jedis 7 or 8 on the class path: " + e,
                     e);
         }
     }
 
-    /** One for each run: a test that is shrunk has many of them. */
+    /** Returns the journal of this run. Shrinking executes many runs per test. */
     private static Journal journal(Run run, List<AutoCloseable> closeables) {
         for (AutoCloseable open : closeables) {
             if (open instanceof Journal journal) {
@@ -85,20 +85,19 @@ final class SimulatedParameters {
         return journal;
     }
 
-    /** Closes what the parameters of a run had open. */
     static void close(List<AutoCloseable> closeables) {
         try {
             for (AutoCloseable closeable : closeables) {
                 closeable.close();
             }
         } catch (Exception e) {
-            throw new IllegalStateException("what a run left could not be closed", e);
+            throw new IllegalStateException("Failed to close the parameters of a simulation run", e);
         } finally {
             closeables.clear();
         }
     }
 
-    /** Named by its view, or counted. */
+    /** Creates a client that is named after its view, or numbered. */
     private static SimulatedClient client(ParameterRequest request, ParameterContext parameter, Run run) {
         Executable executable = parameter.getDeclaringExecutable();
         String name = request.view()

@@ -6,22 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Seeds of simulated tests as a text names them. */
+/** Reads the seed and replay settings of simulated tests. */
 final class SimulatedSeeds {
-    /** The JUnit configuration parameter, or system property, that names other seeds than the annotations do. */
+    /** The setting that overrides the seeds of all annotations. */
     static final String SEED_PARAMETER = Seeds.PROPERTY;
 
-    /**
-     * The same for a run that a failure, or what shrinks failures, printed the whole line of:
-     * {@code clusterjar-replay: v=...}.
-     */
+    /** The setting that holds a complete replay line, {@code clusterjar-replay: v=...}. */
     static final String REPLAY_PARAMETER = "clusterjar.replay";
 
     private SimulatedSeeds() {}
 
     /**
-     * What a run was told by a JUnit configuration parameter or a system property, or else by the environment, as in
-     * {@code CLUSTERJAR_SEED=17}: Gradle hands on nothing else. Nothing when that is blank.
+     * Returns a non-blank configuration parameter, system property or environment variable. Gradle forwards only the
+     * environment to tests by default.
      */
     static Optional<String> told(ExtensionContext context, String parameter) {
         return context.getConfigurationParameter(parameter)
@@ -29,7 +26,7 @@ final class SimulatedSeeds {
                 .filter(text -> !text.isBlank());
     }
 
-    /** The seeds in {@code text}, each once, in its order. */
+    /** Returns the distinct seeds in {@code text}, in order. */
     static List<Long> parse(String what, String text) {
         return Seeds.parse(what, text).all();
     }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
-/** What a {@link SimulatedCluster} asks for. */
+/** Builds the simulation that a {@link SimulatedCluster} declares. */
 final class SimulationRequest {
     private static final String STANDARD = "standard";
     private static final Duration WITH_FAULTS = Duration.ofMinutes(1);
@@ -20,13 +20,12 @@ final class SimulationRequest {
     private final SimulatedCluster annotation;
     private final String place;
 
-    /** @param place where it stands, for messages */
+    /** @param place the annotated method, for messages */
     SimulationRequest(SimulatedCluster annotation, String place) {
         this.annotation = annotation;
         this.place = place;
     }
 
-    /** What is asked for. Whatever is wrong with it fails the test that asks. */
     Simulation simulation() {
         try {
             return build();
@@ -65,8 +64,8 @@ final class SimulationRequest {
 
     private static FaultSource faults(String text) {
         if (!text.startsWith(STANDARD) && !text.startsWith("@")) {
-            throw new IllegalArgumentException("faults=\"" + text + "\" is neither a mix, as \"" + STANDARD
-                    + "\" is, nor the steps of a plan, as in \"@5000+20000 crash master(cart:42)\"");
+            throw new IllegalArgumentException("faults=\"" + text + "\" must be a fault mix such as \"" + STANDARD
+                    + "\" or a fault plan such as \"@5000+20000 crash master(cart:42)\"");
         }
         return FaultSource.parse(text);
     }

@@ -2,9 +2,14 @@ package io.clusterjar.junit5;
 
 import io.clusterjar.simulation.Simulation;
 
-/** Says what {@link SimulatedCluster} has no word for: another mix of faults, probes, invariants with arguments. */
+/**
+ * A callback for simulation options that {@link SimulatedCluster} has no attribute for, such as invariants with
+ * constructor arguments.
+ *
+ * @since 0.1.0
+ */
 @FunctionalInterface
 public interface SimulationSetup {
-    /** The simulation that is to be run in place of {@code simulation}. */
+    /** Returns the simulation to run instead of {@code simulation}. */
     Simulation apply(Simulation simulation);
 }

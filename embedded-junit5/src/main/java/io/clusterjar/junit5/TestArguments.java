@@ -15,27 +15,22 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.extension.ParameterContext;
 
 /**
- * Tells parameters that JUnit fills with arguments of a parameterized test from those that are about the deployment. JUnit
- * itself says nothing of it, and lets a test fail whose parameter is claimed twice. Only nodes are of a type that can be
- * either: a test may be run for each master.
+ * Detects parameters that a parameterized test supplies, because JUnit fails a parameter with two resolvers. Only node
+ * parameters are ambiguous.
  */
 final class TestArguments {
-    /** By name, for they are in a library that need not be there. */
+    /** Matched by name, because junit-jupiter-params is optional. */
     private static final Set<String> PARAMETERIZED =
             Set.of("org.junit.jupiter.params.ParameterizedTest", "org.junit.jupiter.params.ParameterizedClass");
 
     private TestArguments() {}
 
-    /**
-     * Whether a parameter is filled with an argument.
-     *
-     * @param isCluster whether the deployment that the parameter would else be about is a cluster
-     */
+    /** Returns true if JUnit supplies the parameter as a test argument. */
     static boolean fill(ParameterContext parameter, BooleanSupplier isCluster) {
         if (!isPlainNode(parameter.getParameter()) || !isParameterized(parameter.getDeclaringExecutable())) {
             return false;
         }
-        // Elsewhere a plain node is the first one, unless it stands where arguments do: before all others.
+        // Otherwise an unqualified node is an argument only if it precedes all other parameters.
         return isCluster.getAsBoolean()
                 || Arrays.stream(parameter.getDeclaringExecutable().getParameters())
                         .limit(parameter.getIndex())
@@ -52,7 +47,7 @@ final class TestArguments {
                 executable instanceof Constructor<?> ? executable.getDeclaringClass() : executable, new HashSet<>());
     }
 
-    /** By itself, or by an annotation that stands on its own. */
+    /** Also searches meta-annotations. */
     private static boolean isParameterized(AnnotatedElement element, Set<Class<?>> seen) {
         for (Annotation annotation : element.getAnnotations()) {
             Class<? extends Annotation> type = annotation.annotationType();

@@ -4,29 +4,26 @@ import io.clusterjar.Timeline;
 import io.clusterjar.integration.FailedTest;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/**
- * What a failed test tells of the time before: text for its message, and a page in a file. The JUnit configuration
- * parameter {@link Timeline#DIRECTORY_PROPERTY} says where pages go.
- */
+/** Writes the timeline of a failed test to {@link Timeline#DIRECTORY_PROPERTY} and formats it for the message. */
 final class TimelineReport {
     private TimelineReport() {}
 
     /**
-     * Marks the failure in the timeline, writes the page, and tells the story.
+     * Marks the failure in the timeline, writes the page and returns the text.
      *
-     * @param number which of a test's deployments it is, from 1
+     * @param number the position among the test's deployments, starting at 1
      */
     static String of(Timeline timeline, int number, Throwable failure, ExtensionContext context) {
         String which = number == 1 ? "" : "-deployment-" + number;
         return of(timeline, failure, context, methodName(context) + invocation(context) + which);
     }
 
-    /** The same of a run that has a seed: a page has the same name whether the seed ran alone or as one of many. */
+    /** Reports a simulation run. The file name depends on the seed, not on the invocation number. */
     static String ofSeed(Timeline timeline, long seed, Throwable failure, ExtensionContext context) {
         return of(timeline, failure, context, methodName(context) + "-seed-" + seed);
     }
 
-    /** The same of what is left of that run after it was shrunk. */
+    /** Reports a shrunk run. */
     static String ofLeast(Timeline timeline, long seed, Throwable failure, ExtensionContext context) {
         return of(timeline, failure, context, methodName(context) + "-seed-" + seed + "-least");
     }
@@ -40,7 +37,6 @@ final class TimelineReport {
                                 .orElse(""));
     }
 
-    /** Which of a method's invocations it is, when it has several. */
     private static String invocation(ExtensionContext context) {
         StringBuilder numbers = new StringBuilder();
         for (String segment : context.getUniqueId().split("/")) {
@@ -52,7 +48,7 @@ final class TimelineReport {
         return numbers.toString();
     }
 
-    /** That of the method, if there is one: a dynamic test's own context knows neither method nor class. */
+    /** A dynamic test's context has no method or class, so this returns the context of its factory. */
     private static ExtensionContext method(ExtensionContext context) {
         return Deployments.test(context).orElse(context);
     }

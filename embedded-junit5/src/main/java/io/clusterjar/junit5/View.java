@@ -7,20 +7,22 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * On a {@link io.clusterjar.ClientView}: the view of that name. On a ready client: the client stands at that view, so
- * that faults can concern it and no other.
+ * Selects a client view by name. A {@link io.clusterjar.ClientView} parameter receives the view. An injected client
+ * connects through the view, so network faults can target that client separately.
  *
  * <pre>{@code
  * @Test
- * void losesWrites(@View("z1") ClientView z1, @View("z1") RedisClusterClient beside, RedisClusterClient elsewhere, @Master("k") ClusterNode b) {
- *     z1.placeWith(b);
+ * void losesWrites(@View("z1") ClientView z1, @View("z1") RedisClusterClient jedis, @Master("k") ClusterNode master) {
+ *     z1.placeWith(master);
  * }
  * }</pre>
+ *
+ * @since 0.1.0
  */
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface View {
-    /** The view's name: letters, digits, {@code -} and {@code _}. */
+    /** The name of the view, consisting of letters, digits, {@code -} and {@code _}. */
     String value();
 }

@@ -8,16 +8,16 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 import redis.clients.jedis.executors.ClusterCommandExecutor;
 
-/** Jedis' own way of trying a command again, but that it pauses, and gives up, in virtual time. */
+/** Jedis' retry logic with pauses and the deadline in virtual time. */
 final class VirtualClusterExecutor extends ClusterCommandExecutor {
-    /** In real time, so it must never be over. */
+    /** Jedis measures this in real time, so it must never expire. */
     private static final Duration FOR_EVER = Duration.ofDays(365);
 
     private final RetryDeadline deadline;
     private final Duration pause;
     private final Consumer<Duration> sleep;
 
-    @SuppressWarnings("deprecation") // the other constructor wants a table of flags that differs between versions
+    @SuppressWarnings("deprecation") // The other constructor differs between Jedis versions.
     VirtualClusterExecutor(VirtualClusterProvider provider, int attempts, Duration pause, Consumer<Duration> sleep) {
         super(provider, attempts, FOR_EVER);
         this.deadline = provider.deadline();
@@ -41,7 +41,7 @@ final class VirtualClusterExecutor extends ClusterCommandExecutor {
         }
     }
 
-    /** What Jedis drew depends on the real clock, and is not looked at. */
+    /** Ignores Jedis' backoff, which depends on the real clock. */
     @Override
     protected void sleep(long drawnMs) {
         sleep.accept(deadline.atMost(pause));

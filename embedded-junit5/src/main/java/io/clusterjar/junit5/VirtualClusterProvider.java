@@ -20,16 +20,14 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.providers.ClusterConnectionProvider;
 
 /**
- * Chooses connections as Jedis' own provider does, from pools that open virtual sockets. Jedis' executor takes no other
- * type than that of its own provider, whose constructor would connect for real; it is kept from doing so.
+ * Selects connections like Jedis' provider, from pools of virtual sockets. Jedis' executor requires this superclass,
+ * whose constructor must be prevented from opening real connections.
  */
 final class VirtualClusterProvider extends ClusterConnectionProvider {
     /**
-     * With it Jedis' constructor does not mind that it reached nobody. There is no way around it: every constructor of
-     * this class, in Jedis 7 and 8, asks a start node for the slots over a socket of {@code DefaultJedisSocketFactory},
-     * which is a real one whatever the configuration says, and throws when none has answered and this is not set. So it
-     * is set while the constructor runs, by one thread at a time. All that others may see of it: a Jedis that a test
-     * beside creates in that very moment, and that reaches nobody, says so only at its first command.
+     * Makes the superclass constructor tolerate having no reachable node; in Jedis 7 and 8 it can only use real
+     * sockets. The property is set during construction, under a lock. A Jedis client created concurrently elsewhere may
+     * therefore report unreachable nodes only at its first command.
      */
     private static final String NO_ERROR_PROPERTY = "jedis.cluster.initNoError";
 
@@ -50,7 +48,7 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
         this.slots = new VirtualClusterSlots(this.startNodes, config, sockets);
     }
 
-    /** One that has asked for the slots. */
+    /** Creates a provider and loads the slot map. */
     static VirtualClusterProvider connected(
             List<HostAndPort> startNodes,
             JedisClientConfig config,
@@ -61,11 +59,10 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
         return provider;
     }
 
-    /** Asks the first start node that answers. */
     private void discover() {
         JedisClusterOperationException nobody =
                 new JedisClusterOperationException("Could not initialize cluster slots cache.");
-        for (ConnectionPool node : slots.getShuffledNodesPool()) { // none but those yet
+        for (ConnectionPool node : slots.getShuffledNodesPool()) { // Only the seed nodes so far.
             try (Connection connection = node.getResource()) {
                 slots.discoverClusterNodesAndSlots(connection);
                 return;
@@ -96,7 +93,7 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
         }
     }
 
-    /** Says that it is not empty, and holds nobody to connect to. */
+    /** An empty set that passes the non-empty check of the superclass. */
     private static final class Nobody extends AbstractSet<HostAndPort> {
         @Override
         public Iterator<HostAndPort> iterator() {
@@ -183,7 +180,7 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
         return wanted;
     }
 
-    /** To the first master that answers. */
+    /** Connects to the first master that responds. */
     @Override
     public Connection getConnection() {
         JedisClusterOperationException nobody = new JedisClusterOperationException("No reachable node in cluster.");
@@ -215,7 +212,7 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
         return pool == null ? getConnection() : pool.getResource();
     }
 
-    /** From the slot's first replica; Jedis would take any. */
+    /** Uses the first replica, where Jedis would choose randomly. */
     @Override
     public Connection getReplicaConnectionFromSlot(int slot) {
         List<ConnectionPool> replicas = slots.getSlotReplicaPools(slot);
@@ -228,7 +225,7 @@ final class VirtualClusterProvider extends ClusterConnectionProvider {
                 : replicas.get(0).getResource();
     }
 
-    /** Jedis 8 takes nodes for commands without a key from here, and from the masters. */
+    /** Jedis 8 selects nodes for keyless commands from this map and from that of the masters. */
     @Override
     public Map<String, ConnectionPool> getConnectionMap() {
         deadline.connectingToAny();

@@ -20,23 +20,22 @@ import redis.clients.jedis.JedisClusterInfoCache;
 import redis.clients.jedis.JedisSocketFactory;
 
 /**
- * Jedis' own knowledge of a cluster, but that its pools open virtual sockets, and that it takes nodes in the order of
- * their addresses where it would shuffle them. Jedis' own map of nodes stays empty: it would fill it with pools of real
- * sockets.
+ * Jedis' slot cache with virtual sockets and a deterministic node order. The inherited node map stays empty, because
+ * Jedis would fill it with real sockets.
  */
 final class VirtualClusterSlots extends JedisClusterInfoCache {
-    /** Of the nodes that the client was told of, which it asks for the slots first, each time by a new connection. */
+    /** The seed nodes, which are queried first and always over a new connection. */
     private final Map<String, ConnectionPool> startNodes = new LinkedHashMap<>();
 
     private final Map<String, ConnectionPool> pools = new TreeMap<>();
-    /** The nodes that the cluster has named in the renewal that is going on; never iterated. */
+    /** The nodes reported during the current refresh. Never iterated. */
     private final Set<String> named = new HashSet<>();
 
     private @Nullable Thread renewing;
     private final JedisClientConfig config;
     private final Function<HostAndPort, JedisSocketFactory> sockets;
 
-    @SuppressWarnings("NullAway") // Without start nodes it goes through the pools, and finds them there.
+    @SuppressWarnings("NullAway") // Without seed nodes, the superclass queries the pools.
     VirtualClusterSlots(
             Collection<HostAndPort> startNodes,
             JedisClientConfig config,
@@ -47,7 +46,7 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
         startNodes.forEach(node -> this.startNodes.put(getNodeKey(node), newPool(node, 0)));
     }
 
-    /** Gives up the pools of nodes that the cluster names no more, as Jedis does with those in its own map. */
+    /** Also closes the pools of nodes that have left the cluster, as Jedis does. */
     @Override
     public void renewClusterSlots(@Nullable Connection connection) {
         if (renewing != null) {
@@ -56,7 +55,7 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
         renewing = Thread.currentThread();
         try {
             super.renewClusterSlots(connection);
-            if (!named.isEmpty()) { // else nobody has answered
+            if (!named.isEmpty()) { // Empty if no node replied.
                 pools.entrySet().removeIf(node -> {
                     boolean gone = !named.contains(node.getKey());
                     if (gone) {
@@ -104,7 +103,7 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
         return new LinkedHashMap<>(pools);
     }
 
-    /** Whom to ask for the slots, one after the other. */
+    /** Returns the seed nodes, then the others in address order. */
     @Override
     public List<ConnectionPool> getShuffledNodesPool() {
         Map<String, ConnectionPool> asked = new LinkedHashMap<>(startNodes);
@@ -117,7 +116,6 @@ final class VirtualClusterSlots extends JedisClusterInfoCache {
         return new ArrayList<>(getPrimaryNodes().values());
     }
 
-    /** Of masters: Jedis keeps them in a map of its own, with these pools. */
     @Override
     public Map<String, ConnectionPool> getPrimaryNodes() {
         return new TreeMap<>(super.getPrimaryNodes());

@@ -10,8 +10,8 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * Opens sockets of one simulated client to one address. It is one of Jedis' own because Jedis asks these, and no
- * others, for their address.
+ * Opens virtual sockets to one address. Extends the default factory, because Jedis reads the address only from that
+ * type.
  */
 final class VirtualSocketFactory extends DefaultJedisSocketFactory {
     private final ClientView view;
@@ -28,7 +28,7 @@ final class VirtualSocketFactory extends DefaultJedisSocketFactory {
         HostAndPort address = getSocketHostAndPort();
         Socket socket = view.socket();
         try {
-            // As Jedis' own: above all, what a client has given up is not sent again after it has closed.
+            // Same options as Jedis. Zero linger discards unsent data on close.
             socket.setKeepAlive(true);
             socket.setTcpNoDelay(true);
             socket.setSoLinger(true, 0);

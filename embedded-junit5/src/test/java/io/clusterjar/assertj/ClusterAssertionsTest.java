@@ -26,7 +26,7 @@ class ClusterAssertionsTest {
         assertThatExceptionOfType(AssertionError.class)
                 .isThrownBy(assertion)
                 .withMessageContainingAll(parts)
-                .withMessageContainingAll(StateInMessage.TITLE, "node-1 127.0.0.1:", "faults in force");
+                .withMessageContainingAll("Redis state at assertion failure:", "node-1 127.0.0.1:", "faults in force");
     }
 
     @Test
@@ -73,7 +73,7 @@ class ClusterAssertionsTest {
     void shouldNotCallAClusterWellOfWhichNoNodeRuns(EmbeddedCluster cluster) {
         cluster.node(0).crash();
 
-        assertFails(() -> assertThat(cluster).isClusterOk(), "cluster_state:ok on every running node, but none runs");
+        assertFails(() -> assertThat(cluster).isClusterOk(), "cluster_state:ok on every running node, but no node is running");
         assertFails(() -> assertThat(cluster).hasConverged(), "all nodes to agree");
         assertThat(cluster.isClusterOk()).isFalse();
         cluster.node(0).restart();
@@ -138,7 +138,7 @@ class ClusterAssertionsTest {
         assertThatExceptionOfType(MultipleFailuresError.class)
                 .isThrownBy(softly::assertAll)
                 .withMessageContainingAll(
-                        "7 masters", "8 replicas", "another node than", "to be a replica", "\"book\"");
+                        "7 masters", "8 replicas", "a node other than", "to be a replica", "\"book\"");
     }
 
     @Test

@@ -70,13 +70,13 @@ class JournalAssertTest {
         assertThat(journal).redirects().onKey(KEY).once();
         assertThat(journal).readsServedByReplicas().once();
         assertFails(() -> assertThat(journal).hasNoRedirects(), "GET cart:42 -> MOVED ");
-        assertFails(() -> assertThat(journal).hasNoErrors(), "to have answered without errors:");
+        assertFails(() -> assertThat(journal).hasNoErrors(), "to have replied without errors:");
     }
 
     @Test
     void shouldSayWhatWasReceivedInstead(
             Journal journal, RedisClusterClient jedis, @Master(KEY) ClusterNode master, EmbeddedCluster cluster) {
-        assertFails(() -> assertThat(journal).received("DEL"), "the nodes to have received DEL\n", "asked");
+        assertFails(() -> assertThat(journal).received("DEL"), "the nodes to have received DEL\n", "recorded requests");
         jedis.get(KEY);
 
         assertFails(
@@ -88,11 +88,11 @@ class JournalAssertTest {
                         .times(2),
                 "[lookups]",
                 "Expecting " + master.name() + " to have received GET cart:42 2 times, but it was once:\n",
-                " > " + master.name() + ": GET cart:42 -> nil\nwhat clients asked:\n");
+                " > " + master.name() + ": GET cart:42 -> nil\nrecorded requests:\n");
         assertFails(() -> assertThat(journal).received("GET").onKey("cart:43"), "GET cart:43", "GET cart:42 -> nil");
         assertFails(() -> assertThat(journal).didNotReceive("GET"), "the nodes not to have received GET:\n");
         assertFails(
-                () -> assertThat(journal).inOrder("GET", "SET"), "after 1 of them no SET came", "GET cart:42 -> nil");
+                () -> assertThat(journal).inOrder("GET", "SET"), "after 1 matches there was no SET", "GET cart:42 -> nil");
         ClusterNode other = cluster.masterOf("{b}");
         assertFails(() -> assertThat(journal).node(other).received("GET"), other.name() + " to have received GET");
     }
@@ -107,7 +107,7 @@ class JournalAssertTest {
             assertThat(journal).received("BLPOP").onKey(KEY).once();
             assertThat(journal).inOrder("BLPOP").hasNoErrors();
             assertFails(() -> assertThat(journal).didNotReceive("BLPOP"), "BLPOP cart:42 0 -> waits for ");
-            assertFails(() -> assertThat(journal).received("GET"), "\nwhat waits for its reply:\n", "BLPOP cart:42 0");
+            assertFails(() -> assertThat(journal).received("GET"), "\npending requests:\n", "BLPOP cart:42 0");
 
             journal.clear(); // it was asked before
             assertThat(journal).didNotReceive("BLPOP");
@@ -158,7 +158,7 @@ class JournalAssertTest {
     private static void assertFailsToCount(ThrowingCallable assertion) {
         assertThatExceptionOfType(AssertionError.class)
                 .isThrownBy(assertion)
-                .withMessageContaining("it has forgotten the first");
+                .withMessageContaining("it dropped the first");
     }
 
     @Test

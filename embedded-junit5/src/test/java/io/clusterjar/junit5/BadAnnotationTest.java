@@ -93,24 +93,24 @@ class BadAnnotationTest {
     @Test
     void shouldNameTheValueThatIsRefused() {
         assertRefused(NoMasters.class, "@RedisCluster on NoMasters", "masters=0 is not within 1 to 1000");
-        assertRefused(NegativeReplicas.class, "@RedisCluster on NegativeReplicas", "replicas=-1 is not 0 or more");
+        assertRefused(NegativeReplicas.class, "@RedisCluster on NegativeReplicas", "replicas=-1 must be at least 0");
         assertRefused(NegativeStandaloneReplicas.class, "@RedisStandalone on", "replicas=-1 is not");
         assertRefused(NegativeMinReplicas.class, "minReplicasToWrite=-1 is not 0 or more");
-        assertRefused(OddTimeout.class, "nodeTimeout=\"soon\" is not a number and ms, s, m or h");
+        assertRefused(OddTimeout.class, "nodeTimeout=\"soon\" must be a number followed by ms, s, m or h");
         assertRefused(UnknownConfig.class, "cluster-node-timout", "cluster-node-timeout");
-        assertRefused(ConfigWithoutValue.class, "config=\"appendonly\" is not of the form \"name=value\"");
+        assertRefused(ConfigWithoutValue.class, "config=\"appendonly\" must have the form \"name=value\"");
         assertRefused(BadConfigValue.class, "repl-backlog-size", "lots");
-        assertRefused(ConfigTwice.class, "config names repl-backlog-size twice");
-        assertRefused(PasswordTwice.class, "@RedisStandalone on PasswordTwice", "password is said twice");
+        assertRefused(ConfigTwice.class, "config sets repl-backlog-size twice");
+        assertRefused(PasswordTwice.class, "@RedisStandalone on PasswordTwice", "password and requirepass in config are both set");
         assertRefused(BadCustomizer.class, "customizer " + NoLoops.class.getName() + ": eventLoops=0 is not");
-        assertRefused(CustomizerThatCannotBeMade.class, "WithArgument has no constructor without arguments");
+        assertRefused(CustomizerThatCannotBeMade.class, "WithArgument requires a no-argument constructor");
         assertRefused(TooFewPorts.class, "ports=[7001, 7002] names 2 ports for 3 nodes");
     }
 
     @Test
     void shouldRefuseTwoDeploymentsAtOnePlace() {
-        assertRefused(Two.class, "Two asks for more than one deployment", "@RedisCluster", "@RedisStandalone");
-        assertRefused(TwoOnMethod.class, "TwoOnMethod.test() asks for more than one deployment");
+        assertRefused(Two.class, "Two declares more than one deployment", "@RedisCluster", "@RedisStandalone");
+        assertRefused(TwoOnMethod.class, "TwoOnMethod.test() declares more than one deployment");
     }
 
     @RedisStandalone
@@ -202,19 +202,19 @@ class BadAnnotationTest {
 
     @Test
     void shouldSayWhatAParameterCouldBe() {
-        assertRefused(MasterInStandalone.class, "@Master needs a cluster", "@RedisStandalone on", "@Node(\"node-1\")");
-        assertRefused(ClusterInStandalone.class, "needs a cluster", "ask for EmbeddedRedis");
-        assertRefused(ClusterInSentinel.class, "needs a cluster", "ask for EmbeddedSentinel");
-        assertRefused(ClusterClientInStandalone.class, "JedisCluster needs a cluster", "standalone");
-        assertRefused(StandaloneInCluster.class, "ask for EmbeddedCluster");
-        assertRefused(StandaloneClientInCluster.class, "a client of one node", "@Node(\"node-1\")");
-        assertRefused(NodeWithoutQualifier.class, "which node?", "@Master(\"key\")");
+        assertRefused(MasterInStandalone.class, "@Master requires a cluster", "@RedisStandalone on", "@Node(\"node-1\")");
+        assertRefused(ClusterInStandalone.class, "requires a cluster", "use EmbeddedRedis");
+        assertRefused(ClusterInSentinel.class, "requires a cluster", "use EmbeddedSentinel");
+        assertRefused(ClusterClientInStandalone.class, "JedisCluster requires a cluster", "standalone");
+        assertRefused(StandaloneInCluster.class, "use EmbeddedCluster");
+        assertRefused(StandaloneClientInCluster.class, "a single-node client", "@Node(\"node-1\")");
+        assertRefused(NodeWithoutQualifier.class, "select a node", "@Master(\"key\")");
         assertRefused(NodeOutOfRange.class, "node=node-8 is none of [node-1 (127.0.0.1:");
         assertRefused(NoReplica.class, "has no running replica");
-        assertRefused(TwoQualifiers.class, "has @Master and @Node, of which it can have one");
-        assertRefused(ViewWithoutName.class, "which view?", "@View(\"z1\")");
-        assertRefused(BytesConnection.class, "String keys and values only");
-        assertRefused(TooEarly.class, "one for each test", "@BeforeEach");
-        assertRefused(WithoutAnnotation.class, "neither @RedisCluster, @RedisStandalone nor @RedisSentinel");
+        assertRefused(TwoQualifiers.class, "has @Master and @Node; use only one");
+        assertRefused(ViewWithoutName.class, "requires a view name", "@View(\"z1\")");
+        assertRefused(BytesConnection.class, "only String keys and values");
+        assertRefused(TooEarly.class, "one per test", "@BeforeEach");
+        assertRefused(WithoutAnnotation.class, "with @RedisCluster, @RedisStandalone or @RedisSentinel");
     }
 }

@@ -142,6 +142,6 @@ class EngineTest {
 
     @Test
     void shouldRefuseTwoEngines() {
-        assertThat(Kit.failure(Undecided.class)).hasMessageContaining("engine=[EMBEDDED, PROCESS] names more than one");
+        assertThat(Kit.failure(Undecided.class)).hasMessageContaining("engine=[EMBEDDED, PROCESS] must contain at most one engine");
     }
 }

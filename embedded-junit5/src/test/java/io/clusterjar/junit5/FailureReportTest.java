@@ -56,7 +56,7 @@ class FailureReportTest {
         assertThat(error.getExpected().getValue()).isEqualTo("expected");
         assertThat(error.getActual().getValue()).isEqualTo("actual");
         assertThat(error.getMessage())
-                .startsWith("expected: <expected> but was: <actual>\nwhen the test failed, Redis stood so:\n")
+                .startsWith("expected: <expected> but was: <actual>\nRedis state at test failure:\n")
                 .contains("node-1", "master", "replica of", "epoch", "down")
                 .containsPattern("faults in force:\n  .*node-1")
                 .containsPattern("last events:\n")
@@ -79,7 +79,7 @@ class FailureReportTest {
 
         assertThat(failure).isExactlyInstanceOf(AssertionError.class).hasRootCauseMessage("cause");
         assertThat(failure.getMessage())
-                .startsWith("plain\nwhen the test failed")
+                .startsWith("plain\nRedis state at test failure:")
                 .contains("node-1");
     }
 
@@ -94,7 +94,7 @@ class FailureReportTest {
     @Test
     void shouldTellTheStateOnceWhenTheAssertionHasToldIt() {
         assertThat(Kit.failure(OwnAssertionCase.class).getMessage())
-                .contains("2 masters", "as told above", "VIOLATION")
+                .contains("2 masters", "see the state above", "VIOLATION")
                 .containsOnlyOnce("faults in force");
     }
 
@@ -115,7 +115,7 @@ class FailureReportTest {
         failure.printStackTrace(new PrintWriter(trace));
         assertThat(trace.toString())
                 .contains(
-                        "Suppressed: io.clusterjar.integration.DeploymentState: when the test failed, Redis stood so:");
+                        "Suppressed: io.clusterjar.integration.DeploymentState: Redis state at test failure:");
     }
 
     @RedisStandalone

@@ -245,10 +245,10 @@ class RegisteredExtensionTest {
         assertThat(messages)
                 .anySatisfy(message -> assertThat(message)
                         .contains(
-                                "of which deployment",
+                                "ambiguous between",
                                 "RedisClusterExtension Two.ORDERS",
                                 "RedisStandaloneExtension Two.SESSIONS",
-                                "Ask the field"))
+                                "get the deployment from the extension field"))
                 .anySatisfy(message -> assertThat(message)
                         .contains(
                                 "on purpose, keys 0",
@@ -256,7 +256,7 @@ class RegisteredExtensionTest {
                                 "--- RedisStandaloneExtension Two.SESSIONS\nnodes:\n",
                                 "fails.html",
                                 "fails-deployment-2.html"));
-        assertThatIllegalStateException().isThrownBy(Two.ORDERS::cluster).withMessageContaining("nothing runs");
+        assertThatIllegalStateException().isThrownBy(Two.ORDERS::cluster).withMessageContaining("No deployment is running");
         assertThatIllegalStateException().isThrownBy(Two.cluster::masters);
     }
 

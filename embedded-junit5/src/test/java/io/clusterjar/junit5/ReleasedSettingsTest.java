@@ -16,7 +16,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** The released configuration parameters and environment variables of {@link SimulatedCluster} keep their effect. */
 class ReleasedSettingsTest {
-    private static final String SHRUNK = "of 2 faults these matter";
+    private static final String SHRUNK = "from 2 faults to those below";
 
     static class CrashCase {
         @SimulatedCluster(seeds = "1", faults = "@100+500 pause node-2; @200+500 crash node-1", duration = "1s")

@@ -62,13 +62,13 @@ class SeedShrinkerTest {
     void shouldLeaveTheFaultThatMattersWhenItIsAskedTo() {
         String least = failure(OneMattersCase.class, true)
                 .lines()
-                .takeWhile(line -> !line.startsWith("before it was shrunk"))
+                .takeWhile(line -> !line.startsWith("before shrinking"))
                 .reduce("", (text, line) -> text + line + "\n");
 
         assertThat(least)
                 .contains("[the first runs]")
-                .contains("of 3 faults these matter")
-                .contains("it alone: -Dclusterjar.replay with\nclusterjar-replay: v=3 by=")
+                .contains("from 3 faults to those below")
+                .contains("reproduce with -Dclusterjar.replay set to\nclusterjar-replay: v=3 by=")
                 .containsPattern("  fault @\\d+\\+\\d+ crash node-1\n")
                 .doesNotContain("pause");
     }
@@ -76,14 +76,14 @@ class SeedShrinkerTest {
     @Test
     void shouldSayHowToFindThemWhenItIsNot() {
         assertThat(failure(OneMattersCase.class, false))
-                .contains("which of the 3 faults matter: -Dclusterjar.shrink=true\n")
+                .contains("to shrink the 3 faults, run with -Dclusterjar.shrink=true\n")
                 .doesNotContain("shrunk");
     }
 
     @Test
     void shouldSayThatItCannotWhenTheMethodFailsOnlyOnce() {
         assertThat(failure(OnceCase.class, true))
-                .contains("it cannot be shrunk, for it does not fail again when only the method is run again")
+                .contains("cannot shrink, because the failure does not recur when only the test method is rerun")
                 .contains("fault @1000+2000 crash node-1");
     }
 }

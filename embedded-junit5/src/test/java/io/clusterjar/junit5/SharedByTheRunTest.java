@@ -108,7 +108,7 @@ class SharedByTheRunTest {
             assertThat(summary(session, Slip.class).getFailures())
                     .singleElement()
                     .satisfies(failure -> assertThat(failure.getException())
-                            .hasMessageContaining("@RedisCluster on Slip gives a cluster"));
+                            .hasMessageContaining("@RedisCluster on Slip starts a cluster"));
         }
     }
 
@@ -116,6 +116,6 @@ class SharedByTheRunTest {
     void shouldBeRefusedWhereNobodyCanSeeWhoSaysTheSame() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RedisClusterExtension.builder().lifecycle(DeploymentLifecycle.PER_RUN))
-                .withMessageContaining("lifecycle=PER_RUN is for annotations only");
+                .withMessageContaining("lifecycle=PER_RUN is supported only by annotations");
     }
 }

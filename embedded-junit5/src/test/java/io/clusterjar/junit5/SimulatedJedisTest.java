@@ -161,11 +161,11 @@ class SimulatedJedisTest {
 
             assertThatThrownBy(() -> jedis.pause(endless))
                     .hasMessageContaining("length=")
-                    .hasMessageContaining("fifty years");
+                    .hasMessageContaining("at most 50 years");
             assertThatThrownBy(() -> jedis.maxTotalRetriesDuration(endless))
                     .hasMessageContaining("longest=")
-                    .hasMessageContaining("fifty years");
-            assertThatThrownBy(() -> jedis.pause(Duration.ofMillis(-1))).hasMessage("length=PT-0.001S is negative");
+                    .hasMessageContaining("at most 50 years");
+            assertThatThrownBy(() -> jedis.pause(Duration.ofMillis(-1))).hasMessage("length=-1ms must not be negative");
         }
     }
 

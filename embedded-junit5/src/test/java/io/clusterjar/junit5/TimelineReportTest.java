@@ -91,7 +91,7 @@ class TimelineReportTest {
 
         Path page = directory.resolve(CrashCase.class.getName()).resolve("losesItsMaster.html");
         assertThat(message)
-                .startsWith("the cart is empty\nwhen the test failed")
+                .startsWith("the cart is empty\nRedis state at test failure:")
                 .containsPattern("node-\\d: crashed\n")
                 .containsPattern("node-\\d: is elected master, epoch \\d+")
                 .contains("VIOLATION: losesItsMaster(")

@@ -48,7 +48,7 @@ class WithoutClientsTest {
         assertThat(messagesWithout(FailingCase.class, "assertj"))
                 .singleElement()
                 .asString()
-                .contains("of another library", "Redis stood so");
+                .contains("of another library", "Redis state at test failure:");
     }
 
     @RedisStandalone
@@ -80,7 +80,7 @@ class WithoutClientsTest {
         assertThat(messagesWithout(JedisCase.class, "commons-pool"))
                 .singleElement()
                 .asString()
-                .contains("JedisCluster", "is not on the class path", "pool2");
+                .contains("JedisCluster", "is missing from the class path", "pool2");
     }
 
     /** What a class fails with when the class path has no jar whose name begins so. */

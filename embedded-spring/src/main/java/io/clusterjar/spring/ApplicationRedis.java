@@ -12,10 +12,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 
 /**
- * Starts a Redis inside an application that has {@code clusterjar.enabled=true}, before its context is refreshed, and
- * connects the application to it. It ends after everything else, in order: with save points it saves.
- *
- * <p>A test's annotation wins. Spring Boot finds this through {@code META-INF/spring.factories}.
+ * Starts an embedded Redis before the context is refreshed if {@code clusterjar.enabled=true}, and shuts it down
+ * cleanly after all other beans. A test annotation takes precedence. Registered in {@code META-INF/spring.factories}.
  */
 final class ApplicationRedis implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
     private static final String PREFIX = "clusterjar";
@@ -35,7 +33,7 @@ final class ApplicationRedis implements ApplicationContextInitializer<Configurab
         if (!enabled.isBound() || !enabled.get()) {
             return;
         }
-        if (context.getBeanFactory().containsBean(DeploymentBeans.NAME)) { // one above has it, which reads the same
+        if (context.getBeanFactory().containsBean(DeploymentBeans.NAME)) { // A parent context has started it.
             DeploymentBeans.inherit(context);
             return;
         }
@@ -80,7 +78,7 @@ final class ApplicationRedis implements ApplicationContextInitializer<Configurab
         return builder;
     }
 
-    /** To YAML an unquoted {@code yes} is {@code true}, which no parameter takes that is a yes or a no. */
+    /** YAML parses an unquoted {@code yes} as {@code true}, which Redis' boolean parameters reject. */
     private static String asWritten(String value) {
         return value.equals("true") ? "yes" : value.equals("false") ? "no" : value;
     }

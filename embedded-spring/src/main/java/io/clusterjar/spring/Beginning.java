@@ -4,15 +4,15 @@ import io.clusterjar.Backstage;
 import io.clusterjar.RedisDeployment;
 import java.util.List;
 
-/** How a deployment stood when it last was as new; a bean of the context that has the deployment. */
+/** A bean that records the state of a deployment after its last cleanup. */
 final class Beginning {
     private volatile Moment last;
 
     /**
-     * What tells whether something has happened.
+     * A snapshot for change detection.
      *
-     * @param events of nodes
-     * @param faults how many of the network there have been, also those that are over
+     * @param events the recent node events
+     * @param faults the number of network faults so far, including healed ones
      */
     private record Moment(List<String> events, long faults) {
         static Moment of(RedisDeployment deployment) {
@@ -20,17 +20,15 @@ final class Beginning {
         }
     }
 
-    /** It is as new now. */
     Beginning(RedisDeployment deployment) {
         last = Moment.of(deployment);
     }
 
-    /** Notes that it is as new again. */
     void note(RedisDeployment deployment) {
         last = Moment.of(deployment);
     }
 
-    /** Whether nothing has happened since that connections of clients could have suffered from. */
+    /** Returns true if nothing has happened since then that could have broken client connections. */
     boolean isStill(RedisDeployment deployment) {
         return deployment.faults().isEmpty() && Moment.of(deployment).equals(last);
     }

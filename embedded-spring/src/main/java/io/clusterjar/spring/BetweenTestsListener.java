@@ -12,13 +12,13 @@ import org.springframework.test.context.TestExecutionListener;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives each test the deployment that its class has asked for, with the application's connections ready, and looks at
- * the end whether faults were left. Spring Test finds it through {@code META-INF/spring.factories}.
+ * Cleans up the deployment before each test and checks for active faults afterwards. Registered in
+ * {@code META-INF/spring.factories}.
  */
 final class BetweenTestsListener implements TestExecutionListener, Ordered {
     /**
-     * Behind the listener that injects into tests, before those that run scripts or begin transactions. After a test
-     * the order is the other way round: then it comes before the one that closes dirty contexts, at 3,000.
+     * After dependency injection, before SQL scripts and transactions. After a test the order is reversed, so this runs
+     * before dirty contexts are closed (order 3,000).
      */
     private static final int ORDER = 3_500;
 
@@ -40,7 +40,7 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
         ApplicationContext context = test.getApplicationContext();
         RedisDeployment deployment = context.getBean(DeploymentBeans.NAME, RedisDeployment.class);
         Beginning beginning = context.getBean(DeploymentBeans.BEGINNING, Beginning.class);
-        boolean wasQuiet = beginning.isStill(deployment); // then connections are what they were
+        boolean wasQuiet = beginning.isStill(deployment); // If so, the connections are intact.
         if (between == BetweenTests.RESET) {
             deployment.reset();
         } else {
@@ -54,11 +54,11 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
 
     private static void empty(RedisDeployment deployment) {
         if (deployment.engine() == NodeEngine.EXTERNAL) {
-            deployment.reset(); // which removes the keys of others only where that is allowed
+            deployment.reset(); // Removes external data only if that is allowed.
             return;
         }
         deployment.healAll();
-        deployment.await().fastForward().until("no node sleeps", () -> deployment
+        deployment.await().fastForward().until("all sleeping nodes to resume", () -> deployment
                 .faults()
                 .isEmpty());
         deployment.await().fastForward().converged();
@@ -67,7 +67,7 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
                 master.execute("FLUSHALL");
             }
         } catch (RedisErrorException e) {
-            deployment.reset(); // the command has no name, or a test has left nodes that refuse writes
+            deployment.reset(); // FLUSHALL is renamed, or the nodes reject writes.
         }
     }
 
@@ -81,10 +81,10 @@ final class BetweenTestsListener implements TestExecutionListener, Ordered {
         if (left.isEmpty()) {
             return;
         }
-        deployment.healAll(); // the next test is not to pay for this one, however it has ended
+        deployment.healAll(); // Protects the next test, even if this one failed.
         if (test.getTestException() == null) {
             throw new AssertionError(test.getTestMethod().getName()
-                    + " has left faults in force, which are healed now, but for nodes that sleep:\n  "
+                    + " ended with active faults; all except DEBUG SLEEP have now been healed:\n  "
                     + String.join("\n  ", left));
         }
     }

@@ -7,11 +7,11 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
-/** What an application needs to connect by TLS, as Spring Boot has it. */
+/** Converts the certificates of a deployment to an SSL bundle. */
 final class Certificates {
     private Certificates() {}
 
-    /** Null where the deployment wants no TLS. */
+    /** Returns null if the deployment does not use TLS. */
     static @Nullable SslBundle of(RedisDeployment deployment) {
         if (!deployment.usesTls()) {
             return null;

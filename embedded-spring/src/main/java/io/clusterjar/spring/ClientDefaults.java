@@ -1,13 +1,17 @@
 package io.clusterjar.spring;
 
-/** What the application's Redis client is told where the application itself says nothing. */
+/**
+ * Default settings for the application's Redis client. The application's own settings take precedence.
+ *
+ * @since 0.1.0
+ */
 public enum ClientDefaults {
-    /** Nothing: the client is as it is in production, and gets over a fail-over, or does not, as it would there. */
+    /** No defaults. The client handles a failover exactly as it does in production. */
     NONE,
 
     /**
-     * What makes a client fit for tests that are about other things than the client. These stand behind everything that
-     * the application says itself, the tests' properties included:
+     * Settings for fast failover recovery, for tests that do not examine the client configuration. They have the lowest
+     * property precedence:
      *
      * <pre>{@code
      * spring.data.redis.timeout=3s
@@ -15,9 +19,8 @@ public enum ClientDefaults {
      * spring.data.redis.lettuce.cluster.refresh.period=1s
      * }</pre>
      *
-     * Lettuce then looks for new masters each second, in real time, and what it has sent to a node that is gone fails
-     * when the timeout is over. Customizers that run before the application's own make it send the commands queued for
-     * a crashed master to its successor.
+     * <p>Lettuce then refreshes the topology every second of real time, and resends the commands queued for a crashed
+     * master to its successor. The application's own Lettuce customizers run later and can override this.
      */
     GENTLE
 }

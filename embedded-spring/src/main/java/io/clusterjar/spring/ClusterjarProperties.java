@@ -7,15 +7,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Redis inside an application that is not under test: {@code clusterjar.*}.
+ * The {@code clusterjar.*} properties for an embedded Redis outside tests.
  *
- * @param enabled whether there is one; else the rest means nothing
- * @param masters null for one node without cluster mode
- * @param replicas of each master
- * @param port the first node's; the others follow. Null for free ones
- * @param directory where the nodes keep their data; null for nowhere
- * @param password of every node; null for none
- * @param config further parameters of every node, under the names that {@code CONFIG GET} knows
+ * @param enabled whether to start Redis
+ * @param masters the number of cluster masters, or null for standalone
+ * @param replicas the number of replicas per master
+ * @param port the first of consecutive ports, or null for free ports
+ * @param directory the data directory, or null for no persistence
+ * @param password the password of every node, or null
+ * @param config Redis configuration parameters for every node
  */
 @ConfigurationProperties("clusterjar")
 record ClusterjarProperties(

@@ -11,9 +11,8 @@ import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDeta
 import org.springframework.boot.ssl.SslBundle;
 
 /**
- * Tells Spring Boot's auto-configuration where Redis is, in place of its properties.
- *
- * <p>Apart, because its types are those of {@code spring-boot-data-redis}, which need not be there.
+ * Registers the connection details for Spring Boot 4. A separate class, because {@code spring-boot-data-redis} is
+ * optional.
  */
 final class ConnectionDetailsBean {
     private ConnectionDetailsBean() {}
@@ -38,7 +37,7 @@ final class ConnectionDetailsBean {
         beans.registerSingleton("embeddedRedisConnectionDetails", details);
     }
 
-    /** As whom the application comes in, and with which certificates, wherever it goes. */
+    /** The credentials and certificates common to all topologies. */
     private interface Details extends DataRedisConnectionDetails {
         Login login();
 

@@ -7,42 +7,39 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
-/** What an application context is told of a deployment, before it is refreshed: its beans and properties. */
+/** Registers the beans and properties of a deployment before the context is refreshed. */
 final class DeploymentBeans {
-    /** The deployment's own bean. */
+    /** The bean name of the deployment. */
     static final String NAME = "embeddedRedis";
 
-    /** That of its {@link Beginning}. */
+    /** The bean name of its {@link Beginning}. */
     static final String BEGINNING = "embeddedRedisBeginning";
 
     private static final ClassLoader LOADER = DeploymentBeans.class.getClassLoader();
 
     private DeploymentBeans() {}
 
-    /** The deployment that a context was told of; else the one that it has made itself, if there is just one. */
+    /** Returns the registered deployment, or else the context's own unique deployment bean, or null. */
     static @Nullable RedisDeployment deploymentIn(ApplicationContext context) {
         return context.containsBean(NAME) && context.isTypeMatch(NAME, RedisDeployment.class)
                 ? context.getBean(NAME, RedisDeployment.class)
                 : context.getBeanProvider(RedisDeployment.class).getIfUnique();
     }
 
-    /**
-     * Lets a context know what one above it was told. Beans are seen from below; but properties came down behind those
-     * of the context's own, which may name other servers.
-     */
+    /** Restores the precedence of the parent context's Redis properties over those of a child context. */
     static void inherit(ConfigurableApplicationContext context) {
         RedisProperties.bringForward(context.getEnvironment().getPropertySources());
     }
 
     /**
-     * Registers {@code deployment} and its handles, and tells the application how to connect.
+     * Registers the deployment, its parts and the connection settings.
      *
-     * @param end is called when the context has closed everything else, or when the application fails before
+     * @param end called after all other beans are destroyed, or if the application fails to start
      */
     static void introduce(
             RedisDeployment deployment, Runnable end, ClientDefaults defaults, ConfigurableApplicationContext context) {
         DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
-        // What is registered first is destroyed last: clients are closed before their servers.
+        // Registered first, so destroyed last: clients close before their servers.
         beans.registerDisposableBean(NAME, end::run);
         beans.registerSingleton(NAME, deployment);
         beans.registerSingleton("embeddedRedisNetwork", deployment.network());

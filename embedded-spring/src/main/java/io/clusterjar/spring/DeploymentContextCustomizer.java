@@ -8,10 +8,8 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * Starts a deployment for an application context before that is refreshed, tells the context of it, and closes it with
- * the context.
- *
- * <p>Spring uses it as part of the key under which it keeps contexts: equal declarations, same context.
+ * Starts a deployment before the context is refreshed and closes it with the context. It is part of Spring's context
+ * cache key, so equal declarations share a context.
  */
 record DeploymentContextCustomizer(DeclaredDeployment declared, ClientDefaults defaults) implements ContextCustomizer {
     @Override

@@ -13,10 +13,7 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.TestContextAnnotationUtils;
 
-/**
- * Finds the annotations of this package on test classes; Spring Test finds it through
- * {@code META-INF/spring.factories}.
- */
+/** Finds this package's annotations on test classes. Registered in {@code META-INF/spring.factories}. */
 final class DeploymentContextCustomizerFactory implements ContextCustomizerFactory {
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(
@@ -33,7 +30,7 @@ final class DeploymentContextCustomizerFactory implements ContextCustomizerFacto
                 .toList();
         if (found.size() > 1) {
             throw new IllegalArgumentException(testClass.getName() + " has " + String.join(" and ", found)
-                    + ", by itself or from what it extends or stands in; it can have one");
+                    + " (declared, inherited or on an enclosing class); use only one");
         }
         if (sentinel != null) {
             return customizer(testClass, "@EmbeddedRedisSentinel", () -> declared(sentinel), sentinel.clientDefaults());

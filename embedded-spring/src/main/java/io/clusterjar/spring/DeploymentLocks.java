@@ -7,9 +7,8 @@ import org.junit.jupiter.api.parallel.ResourceLocksProvider;
 import org.springframework.test.context.ContextCustomizer;
 
 /**
- * Tells JUnit which test classes must not run at once: those whose annotations say the same, and so may have the same
- * context, as soon as one of them has the deployment begin anew between its tests, or heals and tells what faults they
- * leave. All others go on beside them.
+ * Provides resource locks for classes that may share a context. A class that cleans up or heals faults needs exclusive
+ * access.
  */
 final class DeploymentLocks implements ResourceLocksProvider {
     @Override
@@ -27,7 +26,7 @@ final class DeploymentLocks implements ResourceLocksProvider {
         try {
             declared = new DeploymentContextCustomizerFactory().createContextCustomizer(testClass, List.of());
         } catch (RuntimeException e) {
-            return Set.of(); // Spring says it when the class runs; here it would end the whole run.
+            return Set.of(); // Spring reports it for this class; throwing here would end the run.
         }
         if (declared == null) {
             return Set.of();

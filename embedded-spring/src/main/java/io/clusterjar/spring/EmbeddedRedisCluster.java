@@ -12,7 +12,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Gives a Spring test class a Redis Cluster, and the application under test the connection to it.
+ * Starts a Redis Cluster for a Spring test and connects the application to it.
  *
  * <pre>{@code
  * @SpringBootTest
@@ -24,8 +24,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * }
  * }</pre>
  *
- * <p>Subclasses and {@code @Nested} classes have it from the class that they extend or stand in. It may stand on an
- * annotation of one's own:
+ * <p>Subclasses and {@code @Nested} classes inherit the annotation, and it can be used as a meta-annotation:
  *
  * <pre>{@code
  * @Retention(RUNTIME)
@@ -33,11 +32,11 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * @interface LikeProduction {}
  * }</pre>
  *
- * <p>The cluster belongs to the application context: Spring keeps contexts for later classes, and classes that ask for
- * the same context with the same values here share both. Data stay, too,
- * unless {@link #betweenTests()} says otherwise. The package describes the beans and properties that a test gets.
+ * <p>The cluster belongs to the application context. Classes with the same context configuration and attribute values
+ * share both, including the data; see {@link #betweenTests()}. An invalid attribute fails the class before the context
+ * starts. The package documentation lists the beans and properties.
  *
- * <p>A value that the cluster does not take fails the class before its context starts, with a message that names it.
+ * @since 0.1.0
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -45,72 +44,69 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Documented
 @ResourceLock(providers = DeploymentLocks.class)
 public @interface EmbeddedRedisCluster {
-    /** How many masters, 1 or more; fail-overs need 3. */
+    /** The number of masters, at least 1. Automatic failover requires 3. */
     int masters() default 3;
 
-    /** How many replicas each master has, 0 or more. */
+    /** The number of replicas per master, at least 0. */
     int replicas() default 0;
 
     /**
-     * After how long without an answer a node is suspected: a number and {@code ms}, {@code s}, {@code m} or {@code h},
-     * as in {@code "500ms"} or {@code "15s"}. By default what the configuration says, which is 15 s.
+     * The {@code cluster-node-timeout}, as a number followed by {@code ms}, {@code s}, {@code m} or {@code h}, such as
+     * {@code "500ms"}. Defaults to the value in {@link #config}, or 15 seconds.
      */
     String nodeTimeout() default "";
 
-    /** How many replicas must have answered lately for a master to take writes, 0 or more. */
+    /** The number of connected replicas that a master requires to accept writes ({@code min-replicas-to-write}). */
     int minReplicasToWrite() default 0;
 
     /**
-     * Parameters of every node, each as {@code "name=value"}, under the names that {@code CONFIG GET} knows; and users,
-     * each as {@code "user=alice on >secret ~* +@read"}.
+     * Configuration parameters for every Redis node, each as {@code "name=value"}. Define an ACL user as
+     * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
 
-    /** The password of every node; the application is told it. None by default. */
+    /** The password of every Redis node, or empty for none. The application is configured with it. */
     String password() default "";
 
     /**
-     * Whether the application connects by TLS. It is told so, and gets an SSL bundle named {@code clusterjar} in place of
-     * its own, with certificates that are made for this deployment.
+     * Whether the application connects with TLS. An SSL bundle named {@code clusterjar} with the deployment's
+     * certificates replaces the application's own bundle for Redis.
      */
     boolean tls() default false;
 
     /**
-     * The nodes' ports: none, to have free ones chosen, which is best; the first, to have the others follow it; or one
-     * for each node, masters first. Chosen ports are in the way when two contexts are alive at once.
+     * The ports of the Redis nodes: either the first of consecutive ports, or one port per node, masters first. By
+     * default, free ports are chosen. Fixed ports collide if two cached contexts use them.
      */
     int[] ports() default {};
 
     /**
-     * What the nodes are made of, as in {@code engine = NodeEngine.PROCESS}; by default what the system property
-     * {@value NodeEngine#PROPERTY} says, and nodes in this JVM without it.
+     * The engine that runs the nodes; at most one. Defaults to the system property {@value NodeEngine#PROPERTY}, or to
+     * embedded nodes.
      */
     NodeEngine[] engine() default {};
 
     /**
-     * Whether all that clients ask the nodes is written down: {@link io.clusterjar.RedisDeployment#journal} tells it,
-     * and a test that fails tells the last requests.
+     * Whether to record client requests from the start. {@link io.clusterjar.RedisDeployment#journal} returns them, and
+     * a failure report includes the latest.
      */
     boolean journal() default false;
 
-    /** What becomes of data, faults and roles before each test method: nothing by default. */
+    /** The cleanup before each test method. By default, data, faults and roles carry over. */
     BetweenTests betweenTests() default BetweenTests.KEEP;
 
     /**
-     * Whether a test fails that ends while something is still broken, be it by its own doing or by an earlier test's;
-     * it is healed then.
+     * Whether to fail a test that ends with active faults, including those of earlier tests. The faults are then
+     * healed.
      */
     boolean failOnFaultsLeft() default false;
 
     /**
-     * What attributes cannot say, such as a directory or a seed, says the builder itself; each class has a constructor
-     * without arguments.
+     * Customizers that configure the builder before the deployment starts, for options without an attribute. Each class
+     * needs a no-argument constructor.
      */
     Class<? extends DeploymentCustomizer<EmbeddedClusterBuilder>>[] customizer() default {};
 
-    /**
-     * What the application's client is told where the application says nothing: nothing, so that it behaves as in
-     * production.
-     */
+    /** Default settings for the application's Redis client. By default there are none, as in production. */
     ClientDefaults clientDefaults() default ClientDefaults.NONE;
 }

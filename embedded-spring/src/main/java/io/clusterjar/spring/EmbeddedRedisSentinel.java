@@ -11,8 +11,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Gives a Spring test class masters and replicas that sentinels watch, and the application under test the sentinels'
- * addresses.
+ * Starts masters, replicas and sentinels for a Spring test and connects the application to the sentinels.
  *
  * <pre>{@code
  * @SpringBootTest
@@ -31,8 +30,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * }
  * }</pre>
  *
- * <p>The application follows the first of {@link #masters}. All else is as with {@link EmbeddedRedisCluster}. A class has one
- * of the annotations of this package, not several.
+ * <p>The application uses the first of {@link #masters}. See {@link EmbeddedRedisCluster} for inheritance and context
+ * caching. A class can have only one annotation from this package.
+ *
+ * @since 0.1.0
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -40,81 +41,79 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Documented
 @ResourceLock(providers = DeploymentLocks.class)
 public @interface EmbeddedRedisSentinel {
-    /** The names of the masters, one master each; the application follows the first. */
+    /** The master names. One master is started for each name, and the application uses the first. */
     String[] masters() default {"mymaster"};
 
-    /** How many replicas each master has, 0 or more. */
+    /** The number of replicas per master, at least 0. */
     int replicas() default 1;
 
-    /** How many sentinels watch the masters, 1 or more; fail-overs need more than half of them. */
+    /** The number of sentinels, at least 1. A failover requires a majority of them. */
     int sentinels() default 3;
 
-    /** How many sentinels have to agree that a master is down; 0, the default, is more than half of them. */
+    /** The number of sentinels that must agree that a master is down. The default, 0, selects a majority. */
     int quorum() default 0;
 
     /**
-     * After how long without an answer a server counts as down: a number and {@code ms}, {@code s}, {@code m} or
-     * {@code h}, as in {@code "5s"}. By default what the configuration says, which is 30 s.
+     * The {@code down-after-milliseconds} option, as a number followed by {@code ms}, {@code s}, {@code m} or
+     * {@code h}, such as {@code "5s"}. Defaults to the value in {@link #sentinelConfig}, or 30 seconds.
      */
     String downAfter() default "";
 
     /**
-     * Options of every sentinel, each as {@code "name=value"}, as {@link EmbeddedSentinelBuilder#sentinelConfig} takes
-     * them.
+     * Options for every sentinel, each as {@code "name=value"}, such as {@code "parallel-syncs=2"}.
+     *
+     * @see EmbeddedSentinelBuilder#sentinelConfig
      */
     String[] sentinelConfig() default {};
 
-    /** The port of the first sentinel; the others' follow. 0, the default, lets free ones be chosen. */
+    /** The first of the sentinels' consecutive ports. The default, 0, selects free ports. */
     int sentinelPort() default 0;
 
-    /** How many replicas must have answered lately for a master to take writes, 0 or more. */
+    /** The number of connected replicas that a master requires to accept writes ({@code min-replicas-to-write}). */
     int minReplicasToWrite() default 0;
 
     /**
-     * Parameters of every node, each as {@code "name=value"}, under the names that {@code CONFIG GET} knows; and users,
-     * each as {@code "user=alice on >secret ~* +@read"}.
+     * Configuration parameters for every Redis node, each as {@code "name=value"}. Define an ACL user as
+     * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
 
-    /** The password of every node; the application is told it. None by default. */
+    /** The password of every Redis node, or empty for none. The application is configured with it. */
     String password() default "";
 
     /**
-     * Whether the application connects by TLS. It is told so, and gets an SSL bundle named {@code clusterjar} in place of
-     * its own, with certificates that are made for this deployment.
+     * Whether the application connects with TLS. An SSL bundle named {@code clusterjar} with the deployment's
+     * certificates replaces the application's own bundle for Redis.
      */
     boolean tls() default false;
 
     /**
-     * The Redis nodes' ports: none, to have free ones chosen; the first, to have the others follow it; or one for each,
-     * masters first.
+     * The ports of the Redis nodes: either the first of consecutive ports, or one port per node, masters first. By
+     * default, free ports are chosen.
      */
     int[] ports() default {};
 
     /**
-     * Whether all that clients ask the nodes is written down: {@link io.clusterjar.RedisDeployment#journal} tells it,
-     * and a test that fails tells the last requests.
+     * Whether to record client requests from the start. {@link io.clusterjar.RedisDeployment#journal} returns them, and
+     * a failure report includes the latest.
      */
     boolean journal() default false;
 
-    /** What becomes of data, faults and roles before each test method: nothing by default. */
+    /** The cleanup before each test method. By default, data, faults and roles carry over. */
     BetweenTests betweenTests() default BetweenTests.KEEP;
 
     /**
-     * Whether a test fails that ends while something is still broken, be it by its own doing or by an earlier test's;
-     * it is healed then.
+     * Whether to fail a test that ends with active faults, including those of earlier tests. The faults are then
+     * healed.
      */
     boolean failOnFaultsLeft() default false;
 
     /**
-     * What attributes cannot say, such as a directory or a seed, says the builder itself; each class has a constructor
-     * without arguments.
+     * Customizers that configure the builder before the deployment starts, for options without an attribute. Each class
+     * needs a no-argument constructor.
      */
     Class<? extends DeploymentCustomizer<EmbeddedSentinelBuilder>>[] customizer() default {};
 
-    /**
-     * What the application's client is told where the application says nothing: nothing, so that it behaves as in
-     * production.
-     */
+    /** Default settings for the application's Redis client. By default there are none, as in production. */
     ClientDefaults clientDefaults() default ClientDefaults.NONE;
 }

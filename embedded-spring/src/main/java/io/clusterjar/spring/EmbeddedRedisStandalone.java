@@ -12,8 +12,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Gives a Spring test class a standalone Redis, with replicas if wanted, and the application under test the connection
- * to its master.
+ * Starts a standalone Redis with optional replicas for a Spring test and connects the application to the master.
  *
  * <pre>{@code
  * @SpringBootTest
@@ -31,8 +30,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * }
  * }</pre>
  *
- * <p>All else is as with {@link EmbeddedRedisCluster}. A class has one of the annotations of this package, not
- * several.
+ * <p>See {@link EmbeddedRedisCluster} for inheritance and context caching. A class can have only one annotation from
+ * this package.
+ *
+ * @since 0.1.0
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -40,63 +41,60 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Documented
 @ResourceLock(providers = DeploymentLocks.class)
 public @interface EmbeddedRedisStandalone {
-    /** How many replicas the master has, 0 or more. */
+    /** The number of replicas per master, at least 0. */
     int replicas() default 0;
 
-    /** How many replicas must have answered lately for the master to take writes, 0 or more. */
+    /** The number of connected replicas that a master requires to accept writes ({@code min-replicas-to-write}). */
     int minReplicasToWrite() default 0;
 
     /**
-     * Parameters of every node, each as {@code "name=value"}, under the names that {@code CONFIG GET} knows; and users,
-     * each as {@code "user=alice on >secret ~* +@read"}.
+     * Configuration parameters for every Redis node, each as {@code "name=value"}. Define an ACL user as
+     * {@code "user=alice on >secret ~* +@read"}.
      */
     String[] config() default {};
 
-    /** The password of every node; the application is told it. None by default. */
+    /** The password of every Redis node, or empty for none. The application is configured with it. */
     String password() default "";
 
     /**
-     * Whether the application connects by TLS. It is told so, and gets an SSL bundle named {@code clusterjar} in place of
-     * its own, with certificates that are made for this deployment.
+     * Whether the application connects with TLS. An SSL bundle named {@code clusterjar} with the deployment's
+     * certificates replaces the application's own bundle for Redis.
      */
     boolean tls() default false;
 
     /**
-     * The nodes' ports: none, to have free ones chosen; the master's, to have the replicas' follow it; or one for each
-     * node.
+     * The ports of the Redis nodes: either the first of consecutive ports, or one port per node, masters first. By
+     * default, free ports are chosen.
      */
     int[] ports() default {};
 
     /**
-     * What the nodes are made of, as in {@code engine = NodeEngine.PROCESS}; by default what the system property
-     * {@value NodeEngine#PROPERTY} says, and nodes in this JVM without it.
+     * The engine that runs the nodes; at most one. Defaults to the system property {@value NodeEngine#PROPERTY}, or to
+     * embedded nodes.
      */
     NodeEngine[] engine() default {};
 
     /**
-     * Whether all that clients ask the nodes is written down: {@link io.clusterjar.RedisDeployment#journal} tells it,
-     * and a test that fails tells the last requests.
+     * Whether to record client requests from the start. {@link io.clusterjar.RedisDeployment#journal} returns them, and
+     * a failure report includes the latest.
      */
     boolean journal() default false;
 
-    /** What becomes of data, faults and roles before each test method: nothing by default. */
+    /** The cleanup before each test method. By default, data, faults and roles carry over. */
     BetweenTests betweenTests() default BetweenTests.KEEP;
 
     /**
-     * Whether a test fails that ends while something is still broken, be it by its own doing or by an earlier test's;
-     * it is healed then.
+     * Whether to fail a test that ends with active faults, including those of earlier tests. The faults are then
+     * healed.
      */
     boolean failOnFaultsLeft() default false;
 
     /**
-     * What attributes cannot say, such as a directory or a seed, says the builder itself; each class has a constructor
-     * without arguments.
+     * Customizers that configure the builder before the deployment starts, for options without an attribute. Each class
+     * needs a no-argument constructor.
      */
     Class<? extends DeploymentCustomizer<EmbeddedRedisBuilder>>[] customizer() default {};
 
-    /**
-     * What the application's client is told where the application says nothing: nothing, so that it behaves as in
-     * production.
-     */
+    /** Default settings for the application's Redis client. By default there are none, as in production. */
     ClientDefaults clientDefaults() default ClientDefaults.NONE;
 }

@@ -12,26 +12,26 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
 /**
- * Hangs the state of the deployment on what a test fails with, and what the application's client could not know. Spring
- * Test finds it through {@code META-INF/spring.factories}.
+ * Attaches the deployment state and client configuration advice to test failures. Registered in
+ * {@code META-INF/spring.factories}.
  */
 final class FailedTestListener implements TestExecutionListener {
-    /** What ends a test that is given up, and has not failed; by name, for none of the libraries need be there. */
+    /** The exceptions of aborted tests, matched by name because the libraries are optional. */
     private static final Set<String> GIVEN_UP = Set.of(
             "org.opentest4j.IncompleteExecutionException",
             "org.junit.internal.AssumptionViolatedException",
             "org.testng.SkipException");
 
-    /** Of each method. A listener is one class's, whereas each of its threads has a test context of its own. */
+    /** The failure count per method. One listener serves all threads of a test class. */
     private final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
-    /** Before {@code @AfterEach} tidies up. */
+    /** Runs before {@code @AfterEach} can change the state. */
     @Override
     public void afterTestExecution(TestContext test) {
         explain(test);
     }
 
-    /** For what fails in {@code @BeforeEach} and {@code @AfterEach}. */
+    /** Handles failures in {@code @BeforeEach} and {@code @AfterEach}. */
     @Override
     public void afterTestMethod(TestContext test) {
         explain(test);
@@ -69,7 +69,7 @@ final class FailedTestListener implements TestExecutionListener {
         return FailoverAdvice.of(deployment, context.getEnvironment()) + deployment.describe() + story;
     }
 
-    /** Of a method that runs several times each failure has its own page; Spring does not tell which time it is. */
+    /** Numbers the timeline pages of a repeated method. Spring does not expose the invocation number. */
     private String numberOf(String method) {
         int number = failures.merge(method, 1, Integer::sum);
         return number == 1 ? "" : "-" + number;

@@ -8,7 +8,7 @@ import java.util.List;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
-/** What an application has not told Lettuce, and would need to get over a fail-over, in a test as in production. */
+/** Lists the Lettuce properties that an application lacks to recover from a failover. */
 final class FailoverAdvice {
     private static final String ELECTED = "\"kind\":\"elected\"";
     private static final String TIMEOUT = RedisProperties.PREFIX + "timeout";
@@ -19,15 +19,15 @@ final class FailoverAdvice {
 
     private FailoverAdvice() {}
 
-    /** Apart, because its types are those of Lettuce, which need not be there. */
+    /** A separate class, because Lettuce is optional. */
     private static final class OfLettuce {
-        /** Lettuce 7 does, after {@code MOVED} and lost connections; Lettuce 6 has to be told. */
+        /** Adaptive refresh is enabled by default in Lettuce 7, but not in Lettuce 6. */
         static boolean looksAgainByItself() {
             return !ClusterTopologyRefreshOptions.DEFAULT_ADAPTIVE_REFRESH_TRIGGERS.isEmpty();
         }
     }
 
-    /** A few lines, or nothing when there was no fail-over, or nothing is missing. */
+    /** Returns the advice, or an empty string if no failover occurred or no property is missing. */
     static String of(RedisDeployment deployment, Environment environment) {
         if (!(deployment instanceof EmbeddedCluster)
                 || !HAS_LETTUCE
@@ -37,20 +37,20 @@ final class FailoverAdvice {
         }
         List<String> missing = new ArrayList<>();
         if (!environment.containsProperty(TIMEOUT)) {
-            missing.add(TIMEOUT + " is not set: a command for a master that is gone waits for 60 s");
+            missing.add(TIMEOUT + " is not set: a command sent to a failed master blocks for 60s");
         }
         if (!environment.containsProperty(REFRESH + "period")
                 && !environment.containsProperty(REFRESH + "adaptive")
                 && !OfLettuce.looksAgainByItself()) {
             missing.add(REFRESH + "adaptive and " + REFRESH
-                    + "period are not set: Lettuce may go on asking the old master for long, or for ever");
+                    + "period are not set: Lettuce may keep using the old master indefinitely");
         }
         if (missing.isEmpty()) {
             return "";
         }
-        return "there was a fail-over, and the application's client is as it would be in production:\n  "
+        return "a failover occurred, and the application's client is not configured to recover from it:\n  "
                 + String.join("\n  ", missing)
                 + "\n"
-                + "Set them in the application, or say clientDefaults = GENTLE where a test is about something else\n";
+                + "Set them in the application, or use clientDefaults = GENTLE if the test is not about the client\n";
     }
 }

@@ -12,10 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 
-/**
- * Starts the first deployment of a JVM as soon as a test class is known to want it, while Spring is still busy with the
- * application: nearly all that it takes is getting to know classes, which later ones need not.
- */
+/** Starts the first deployment of a JVM in the background, so that its class loading overlaps with Spring's startup. */
 final class HeadStart {
     static final HeadStart OF_THE_JVM = new HeadStart(Duration.ofMinutes(1));
 
@@ -23,16 +20,12 @@ final class HeadStart {
     private final AtomicBoolean isGiven = new AtomicBoolean();
     private final AtomicReference<@Nullable Offer> offer = new AtomicReference<>();
 
-    /**
-     * Gives none yet.
-     *
-     * @param patience how long a deployment that nobody takes is kept
-     */
+    /** @param patience how long to keep an unclaimed deployment */
     HeadStart(Duration patience) {
         this.patience = patience;
     }
 
-    /** Begins with what is declared, if nothing was before and nobody can be in the way of it. */
+    /** Starts the deployment if it is the first and cannot conflict with another. */
     void give(DeclaredDeployment declared) {
         if (declared.isIndependent()
                 && Runtime.getRuntime().availableProcessors() > 1 // else it would only take time from Spring
@@ -45,7 +38,7 @@ final class HeadStart {
         }
     }
 
-    /** What was begun with for that declaration, when it is ready; null if there is nothing, and once it was taken. */
+    /** Waits for and claims the matching deployment. Returns null if there is none or it is already claimed. */
     @Nullable
     RedisDeployment take(DeclaredDeployment declared) {
         Offer made = offer.get();
@@ -70,7 +63,7 @@ final class HeadStart {
                     start.get().close();
                 }
             } catch (InterruptedException | ExecutionException e) {
-                // Nobody interrupts it; and what keeps it from starting is said when somebody wants it in earnest.
+                // A startup failure is reported by the regular start.
             }
         }
 
@@ -80,9 +73,9 @@ final class HeadStart {
             try {
                 ready = start.get();
             } catch (ExecutionException e) {
-                // the start that follows says why
+                // The regular start reports the cause.
             } catch (InterruptedException e) {
-                offer.set(this); // and it is closed if nobody comes again
+                offer.set(this); // Closed later unless it is claimed.
                 Thread.currentThread().interrupt();
                 return null;
             }

@@ -8,7 +8,7 @@ import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEn
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 
-/** Health of the Redis inside an application that has the health endpoint of Spring Boot 4. */
+/** Registers a health indicator for the embedded Redis under Spring Boot 4. */
 @AutoConfiguration
 @ConditionalOnProperty("clusterjar.enabled")
 @ConditionalOnClass(HealthIndicator.class)

@@ -6,18 +6,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * As whom an application comes in.
+ * The credentials that the application uses.
  *
- * @param user null for the one that everybody is at first
+ * @param user null for the default user
  * @param password empty for none
  */
 record Login(@Nullable String user, String password) {
     private static final String FIRST_USER = "default";
 
-    /**
-     * The application's own user and password, if the deployment has such a user; else what the deployment asks of
-     * everybody: the application may be configured for users of other servers.
-     */
+    /** Returns the application's credentials if the deployment defines that user, or else those of the default user. */
     static Login of(RedisDeployment deployment, ConfigurableEnvironment environment) {
         String user = RedisProperties.told(environment, "username");
         return user.isEmpty()

@@ -7,7 +7,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 
-/** Meters of the Redis inside an application that has Micrometer. */
+/** Registers Micrometer meters for the embedded Redis. */
 @AutoConfiguration
 @ConditionalOnProperty("clusterjar.enabled")
 @ConditionalOnClass(MeterBinder.class)

@@ -14,15 +14,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Meters of each node, under its name as the tag {@code node}. What a node counts it tells by {@code INFO}; a node that
- * is down tells nothing.
- *
- * <ul>
- *   <li>{@code clusterjar.commands}: how many ran, and for how long
- *   <li>{@code clusterjar.keys}, {@code clusterjar.memory.used}, {@code clusterjar.clients}
- *   <li>{@code clusterjar.replication.lag}: bytes that a replica is behind its master
- *   <li>{@code clusterjar.epoch}: grows with each election of a cluster
- * </ul>
+ * Binds meters for commands, keys, memory, clients, replication lag and epoch, tagged with the node name. The gauges of
+ * a node that is not running report NaN.
  */
 final class NodeMeters implements MeterBinder {
     private static final String PREFIX = "clusterjar.";
@@ -110,7 +103,7 @@ final class NodeMeters implements MeterBinder {
         }
     }
 
-    /** Over all commands, each of which has a line {@code cmdstat_get:calls=1,usec=25,...}. */
+    /** Sums a field over lines such as {@code cmdstat_get:calls=1,usec=25,...}. */
     private static double sum(ClusterNode node, String field) {
         return String.valueOf(Backstage.administer(node, "INFO", "commandstats"))
                 .lines()

@@ -7,12 +7,12 @@ import java.util.Locale;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
-/** Up while every key has a master that serves it; says of each node whether it runs. */
+/** Reports UP while every key has a serving master, with the state of each node as details. */
 final class NodesHealth extends AbstractHealthIndicator {
     private final RedisDeployment deployment;
 
     NodesHealth(RedisDeployment deployment) {
-        super("the embedded Redis does not say how it is");
+        super("Embedded Redis health check failed");
         this.deployment = deployment;
     }
 

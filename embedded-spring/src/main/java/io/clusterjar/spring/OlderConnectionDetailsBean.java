@@ -16,11 +16,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Tells the auto-configuration of Spring Boot 3.5 where Redis is, as {@link ConnectionDetailsBean} tells that of Spring
- * Boot 4. Properties would not do: settings for a cluster or for Sentinel that the application has for its real servers
- * go before those of a single one, and nothing can take them back.
- *
- * <p>By reflection, because the Spring Boot that this is compiled with has these types no more.
+ * Registers the connection details for Spring Boot 3.5, by reflection. Properties would not suffice, because an
+ * application's cluster or Sentinel properties override standalone ones and cannot be unset.
  */
 final class OlderConnectionDetailsBean {
     static final String TYPE = "org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails";
@@ -42,7 +39,7 @@ final class OlderConnectionDetailsBean {
             place.put("getMaster", redis.masterNames().get(0));
             place.put("getNodes", nodes(redis.sentinels()));
             place.put("getDatabase", database);
-            place.put("getUsername", null); // the sentinels' own
+            place.put("getUsername", null); // Sentinel credentials.
             place.put("getPassword", redis.sentinelPassword().isEmpty() ? null : redis.sentinelPassword());
             details.put("getSentinel", answering(TYPE + "$Sentinel", place));
         } else {
@@ -63,7 +60,7 @@ final class OlderConnectionDetailsBean {
                 .toList();
     }
 
-    /** An object of an interface that answers these methods so, and all others as the interface does by itself. */
+    /** Returns a proxy with fixed return values. Other methods use their default implementations. */
     private static Object answering(String type, Map<String, @Nullable Object> answers) {
         Class<?> wanted = ClassUtils.resolveClassName(type, LOADER);
         return Proxy.newProxyInstance(wanted.getClassLoader(), new Class<?>[] {wanted}, (self, method, arguments) -> {
@@ -72,7 +69,7 @@ final class OlderConnectionDetailsBean {
                 return switch (name) {
                     case "equals" -> self == arguments[0];
                     case "hashCode" -> System.identityHashCode(self);
-                    default -> "what clusterjar says as " + wanted.getSimpleName();
+                    default -> "clusterjar " + wanted.getSimpleName();
                 };
             }
             return answers.containsKey(name)

@@ -18,26 +18,17 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
-/**
- * The properties that tell an application where its Redis is, which win over all others, and, where they are wanted,
- * those that make its client fit for tests, which lose against all others.
- */
+/** Publishes the connection properties with the highest precedence, and optional client defaults with the lowest. */
 final class RedisProperties {
     static final String PREFIX = "spring.data.redis.";
     private static final String ADDRESS_SOURCE = "clusterjar";
-    /** The certificates of a deployment, as Spring Boot's SSL bundle of the same name. */
+    /** The property prefix of the deployment's SSL bundle. */
     private static final String BUNDLE = "spring.ssl.bundle.pem." + ADDRESS_SOURCE + ".";
 
-    /**
-     * The name under which Spring Boot keeps what stands behind everything else. It moves the source of this name back
-     * to the end when {@code @PropertySource} annotations have added theirs.
-     */
+    /** Spring Boot moves the source with this name to the end after processing {@code @PropertySource}. */
     private static final String DEFAULTS_SOURCE = "defaultProperties";
 
-    /**
-     * A command to a node that is gone waits for the whole timeout, so that is short; but longer than the two seconds
-     * for which Spring's own listeners to streams block.
-     */
+    /** The timeout is short, but exceeds the two seconds for which Spring's stream listeners block. */
     private static final Map<String, Object> CLIENT_DEFAULTS = Map.of(
             PREFIX + "timeout", "3s",
             PREFIX + "connect-timeout", "2s",
@@ -48,20 +39,14 @@ final class RedisProperties {
 
     private RedisProperties() {}
 
-    /**
-     * The database that the application asks for, by the path of its URL or by its own property; 0 when it does not
-     * say. Must be asked before {@link #contribute}.
-     */
+    /** Returns the database from the application's URL or property, or 0. Call before {@link #contribute}. */
     static int databaseOf(ConfigurableEnvironment environment) {
         Matcher path = URL_DATABASE.matcher(told(environment, "url"));
         String database = path.matches() ? path.group(1) : told(environment, "database");
         return DATABASE.matcher(database).matches() ? Integer.parseInt(database) : 0;
     }
 
-    /**
-     * What the application says, empty where it says nothing. It may speak of variables that only the machines of its real
-     * servers have: these stay as they are written.
-     */
+    /** Returns an application property, or an empty string. Unresolvable placeholders are left unchanged. */
     static String told(ConfigurableEnvironment environment, String name) {
         return environment.resolvePlaceholders("${" + PREFIX + name + ":}").strip();
     }
@@ -71,7 +56,7 @@ final class RedisProperties {
         sources.addFirst(new MapPropertySource(ADDRESS_SOURCE, address(deployment, login, database, environment)));
     }
 
-    /** What a context above has contributed to it stands behind its own in a context below: it is to come first. */
+    /** Moves the source inherited from a parent context to the front. */
     static void bringForward(MutablePropertySources sources) {
         PropertySource<?> source = sources.remove(ADDRESS_SOURCE);
         if (source != null) {
@@ -95,14 +80,14 @@ final class RedisProperties {
             properties.put(PREFIX + "port", first.port());
             properties.put(PREFIX + "database", database);
         }
-        // Numbers are read even where nobody needs them, and these may not be known here.
+        // Spring binds these even if unused, and their placeholders may be unresolvable in tests.
         for (String number : List.of("port", "database")) {
             if (environment.containsProperty(PREFIX + number)) {
                 properties.putIfAbsent(PREFIX + number, number.equals("port") ? first.port() : database);
             }
         }
         login(properties, environment, "", login);
-        // As the nodes want it, whatever the application's real ones do.
+        // Overrides the application's production TLS settings.
         properties.put(PREFIX + "ssl.enabled", deployment.usesTls());
         if (deployment.usesTls()) {
             Tls tls = deployment.tls();
@@ -127,7 +112,7 @@ final class RedisProperties {
         return properties;
     }
 
-    /** As whom to come in. What the application says of its real servers is refused here: an empty text takes its place. */
+    /** Sets the credentials, and overrides the application's production credentials with empty strings. */
     private static void login(
             Map<String, Object> properties, ConfigurableEnvironment environment, String whose, Login login) {
         String password = PREFIX + whose + "password";
@@ -150,7 +135,6 @@ final class RedisProperties {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Those of {@link ClientDefaults#GENTLE}. */
     static void addGentleDefaults(MutablePropertySources sources) {
         Map<String, Object> defaults = new LinkedHashMap<>(CLIENT_DEFAULTS);
         PropertySource<?> present = sources.get(DEFAULTS_SOURCE);

@@ -18,10 +18,8 @@ import org.springframework.data.redis.connection.lettuce.LettucePoolingClientCon
 import org.springframework.util.ClassUtils;
 
 /**
- * The connections that an application shares among its requests. One to a node that was down comes back when its client
- * tries again, which may be in half a minute: here it is made anew.
- *
- * <p>Apart, because its types are those of {@code spring-data-redis} and its clients, which need not be there.
+ * Renews the application's shared connections, which could otherwise take 30 seconds to reconnect. A separate class,
+ * because {@code spring-data-redis} is optional.
  */
 final class SharedConnections {
     private static final boolean HAS_LETTUCE =
@@ -30,8 +28,8 @@ final class SharedConnections {
     private SharedConnections() {}
 
     /**
-     * Closes what the factories of {@code context} and of those above it share; the next request finds the nodes as
-     * they are now. Only Lettuce's pools keep their connections, which go on by themselves.
+     * Closes the shared connections in {@code context} and its ancestors. Lettuce's pooled connections stay open and
+     * reconnect automatically.
      */
     static void renew(ApplicationContext context) {
         for (RedisConnectionFactory factory : BeanFactoryUtils.beansOfTypeIncludingAncestors(
@@ -40,7 +38,7 @@ final class SharedConnections {
             if (HAS_LETTUCE && OfLettuce.renewed(factory)) {
                 continue;
             }
-            if (factory instanceof SmartLifecycle other && other.isRunning()) { // Jedis: with its pool
+            if (factory instanceof SmartLifecycle other && other.isRunning()) { // Recreates the Jedis pool.
                 other.stop();
                 other.start();
             }
@@ -66,10 +64,7 @@ final class SharedConnections {
             return true;
         }
 
-        /**
-         * A pool hands out the connection that it has, which may have been made while the sentinels still named another
-         * master. Once it is lost, Lettuce asks them again.
-         */
+        /** Kills a pooled connection to a demoted master, so that Lettuce queries the sentinels again. */
         private static void leaveReplica(LettuceConnectionFactory factory) {
             try (RedisConnection connection = factory.getConnection()) {
                 if (connection.getNativeConnection() instanceof RedisAsyncCommands<?, ?> commands
@@ -78,8 +73,7 @@ final class SharedConnections {
                     answer(factory, commands.clientKill(KillArgs.Builder.id(own).skipme(false)));
                 }
             } catch (DataAccessException | RedisException e) {
-                // Its servers are not those of the test, or do not let it ask: the application hears so when it needs
-                // them.
+                // The factory uses other servers or lacks permission. The application gets any error on use.
             }
         }
 

@@ -5,11 +5,9 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Closes a deployment when its application fails before its context is refreshed. Such a context is never active, so
- * that closing it destroys nothing. One that is active is closed after this event: what is in it needs its Redis until
- * then. It also hears of contexts below it that fail, and has nothing to do with that.
- *
- * <p>Apart, because its event is Spring Boot's, which need not be there.
+ * Closes a deployment if the application fails before its context is refreshed, because closing an inactive context
+ * destroys no beans. An active context closes the deployment itself, and ignores failures of child contexts. A separate
+ * class, because Spring Boot is optional.
  */
 record StartFailure(ConfigurableApplicationContext context, Runnable end)
         implements ApplicationListener<ApplicationFailedEvent> {

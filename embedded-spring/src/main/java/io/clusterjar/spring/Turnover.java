@@ -6,20 +6,19 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextAnnotationUtils;
 
 /**
- * What a test class wants of its deployment between two tests.
+ * The cleanup settings of a test class.
  *
- * @param between what becomes of it before each
- * @param failsOnFaultsLeft whether what is still broken after one lets it fail
+ * @param between the cleanup before each test
+ * @param failsOnFaultsLeft whether remaining faults fail a test
  */
 record Turnover(BetweenTests between, boolean failsOnFaultsLeft) {
     private static final Turnover NONE = new Turnover(BetweenTests.KEEP, false);
 
-    /** Looked up once for a class, and not for each test: it is searched through all that it extends and stands in. */
+    /** Caches the lookup, which searches all supertypes and enclosing classes. */
     static Turnover of(TestContext test) {
         return test.computeAttribute(Turnover.class.getName(), name -> of(test.getTestClass()));
     }
 
-    /** What the class has said, or stands in or extends; nothing is to happen where there is no deployment. */
     static Turnover of(Class<?> testClass) {
         EmbeddedRedisCluster cluster = find(testClass, EmbeddedRedisCluster.class);
         if (cluster != null) {

@@ -1,101 +1,41 @@
 /**
- * A cluster, a standalone Redis, or one with sentinels, for tests of Spring Boot applications: by annotation, wired to
- * the application's own connection settings, with the handles as beans.
+ * Spring Boot support: annotations that start a Redis deployment for a test and connect the application to it. See
+ * {@link EmbeddedRedisCluster} for an example, and {@link EmbeddedRedisStandalone} and {@link EmbeddedRedisSentinel}
+ * for the other topologies.
  *
- * <pre>{@code
- * @SpringBootTest
- * @EmbeddedRedisCluster(masters = 3, replicas = 1)
- * class CartTest {
- *     @Autowired StringRedisTemplate redis;
- *     @Autowired EmbeddedCluster cluster;
+ * <h2>Beans and properties</h2>
  *
- *     @Test
- *     void keepsCartsThroughAFailover() {
- *         redis.opsForValue().set("cart:42", "book");
- *         cluster.await().replicated();
- *         ClusterNode old = cluster.masterOf("cart:42");
- *         old.crash();
- *         cluster.await().fastForward().masterOf("cart:42").isNot(old);
- *         assertThat(redis.opsForValue().get("cart:42")).isEqualTo("book"); // if the client gets over it: see below
- *     }
- * }
- * }</pre>
+ * The deployment starts before the context is refreshed and closes after all other beans. The deployment and its
+ * {@code Network}, {@code ClusterClock} and {@code Await} are beans. A {@code DataRedisConnectionDetails} bean
+ * ({@code RedisConnectionDetails} in Spring Boot 3.5) connects the auto-configured client.
  *
- * <h2>What the application gets</h2>
+ * <p>The addresses, password and TLS settings are also published as {@code spring.data.redis.*} properties with the
+ * highest precedence. An existing {@code url} is replaced, except for its database number. The application keeps its
+ * own user name and password only if the deployment defines that user.
  *
- * The deployment is started before the context is refreshed, and closed when the context has closed everything else.
+ * <h2>Client configuration</h2>
  *
- * <ul>
- *   <li>A bean of Spring Boot's {@code DataRedisConnectionDetails}, which its auto-configuration uses in place of
- *   properties.
- *   <li>{@code spring.data.redis.cluster.nodes} (standalone: {@code host}, {@code port} and {@code database}; with
- *       sentinels: {@code sentinel.master}, {@code sentinel.nodes} and {@code database}),
- *       {@code password} when there is one, and {@code ssl.enabled}, before all other property sources, for
- *       configurations that read them. {@code spring.data.redis.url} is replaced when the application has one; of it
- *       only the number of the database stays. Where {@code config} defines the user that
- *       {@code spring.data.redis.username} names, the application comes in as him, with its own password; a user and a
- *       password that only its real servers know are replaced by empty ones.
- *   <li>Beans: {@link io.clusterjar.EmbeddedCluster}, {@link io.clusterjar.EmbeddedRedis} or
- *       {@link io.clusterjar.EmbeddedSentinel}, {@link io.clusterjar.Network}, {@link io.clusterjar.ClusterClock},
- *       {@link io.clusterjar.Await}.
- * </ul>
+ * The application's other client settings are unchanged, so a client that cannot recover from a failover in production
+ * also fails the test. The failure report names the missing properties. Use {@link ClientDefaults#GENTLE} if the test
+ * is not about the client. Clients run in real time, so a command can still time out shortly after a fast-forwarded
+ * failover.
  *
- * <h2>The client is as in production</h2>
+ * <h2>Between tests</h2>
  *
- * What the application says of its client stays, and what it does not say is left to the client. So a test fails where
- * production would: an application that lets a command wait for a node that is gone for the 60 seconds that are the
- * default, or with Lettuce 6, which comes with Spring Boot 3.5, has it look for new masters neither now and then nor when
- * something happens, does not get over a fail-over here either. Then the failure names the properties that are missing:
+ * Data lives as long as the context unless {@link BetweenTests} selects a cleanup. After a cleanup, the application's
+ * shared connections are ready to use; message listeners reconnect on their own schedule. If a class cleans up or
+ * checks for remaining faults, a resource lock prevents classes with the same deployment from running in parallel with
+ * it.
  *
- * <pre>{@code
- * spring.data.redis.timeout=2s
- * spring.data.redis.lettuce.cluster.refresh.adaptive=true # Spring Boot 3.5; since 4.1 it always is
- * spring.data.redis.lettuce.cluster.refresh.period=30s
- * }</pre>
+ * <h2>Failure reports</h2>
  *
- * A test that is about something else says {@code clientDefaults = GENTLE}: {@link
- * io.clusterjar.spring.ClientDefaults#GENTLE}. Even then Lettuce looks in real time, and a fail-over that was awaited
- * by {@code fastForward()} is faster: for about a second the client may go on talking to the node that is gone, and
- * what it has sent there fails when its timeout is over. An application that is to live through fail-overs tries again,
- * and so should its test.
+ * A test failure carries the deployment state and timeline as a suppressed exception. The timeline is also written to
+ * {@code target/clusterjar/<class>/<method>.html}. Set the system property {@code clusterjar.timeline.directory} to
+ * another directory, or to {@code none} to write no files.
  *
- * <h2>From test to test</h2>
+ * <h2>Embedding Redis in an application</h2>
  *
- * The deployment lives as long as the context, and so do its data. {@link io.clusterjar.spring.BetweenTests} says what else
- * may become of them before each test; the connections that the application shares are ready then, also where the test
- * before has killed their nodes. Message listeners have connections of their own, which come back when their client
- * tries again.
- *
- * <p>Where JUnit runs classes in parallel, those that say the same here may share a context. If one of them has its
- * deployment begin anew between tests, or heals what faults are left, they run one after another; JUnit is told so by a
- * resource lock.
- *
- * <h2>What attributes cannot say</h2>
- *
- * A {@code customizer} gets the deployment's own builder before it starts:
- *
- * <pre>{@code
- * class OnDisk implements DeploymentCustomizer<EmbeddedClusterBuilder> {
- *     public void customize(EmbeddedClusterBuilder builder) {
- *         builder.directory(Path.of("target", "redis"));
- *     }
- * }
- *
- * @SpringBootTest
- * @EmbeddedRedisCluster(customizer = OnDisk.class)
- * class CartTest { ... }
- * }</pre>
- *
- * <h2>Failures</h2>
- *
- * What a test fails with carries how the deployment stood, and its timeline, as a suppressed {@link
- * io.clusterjar.integration.DeploymentState}, which every stack trace shows. The page is written to
- * {@code target/clusterjar/<class>/<method>.html}, or where the build has its classes; the system property
- * {@code clusterjar.timeline.directory} names another directory, or {@code none} for no files.
- *
- * <h2>Inside an application</h2>
- *
- * An application that is not under test has a Redis of its own when it says so:
+ * Outside tests, properties start an embedded Redis with the same beans:
  *
  * <pre>{@code
  * clusterjar.enabled=true
@@ -103,18 +43,14 @@
  * clusterjar.config.save=60 1
  * }</pre>
  *
- * It is started before the context, gets the beans and properties above, and ends in order after everything else.
- * {@code clusterjar.masters} makes it a cluster. With Micrometer there are meters named {@code clusterjar.*}, with
- * the health endpoint of Spring Boot 4 there is {@code embeddedRedis}. A test's annotation wins over the properties.
+ * <p>{@code clusterjar.masters} selects cluster mode. Micrometer meters named {@code clusterjar.*} and, with Spring
+ * Boot 4, the health indicator {@code embeddedRedis} are registered. A test annotation takes precedence over these
+ * properties.
  *
  * <h2>Versions</h2>
  *
- * Made for Spring Boot 4.1 on Spring Framework 7, and tested with 3.5, too, where the bean of connection details is a
- * {@code RedisConnectionDetails}. Without {@code spring-boot-data-redis}, or without Spring Boot, properties and the
- * other beans are there all the same.
- *
- * <p>Contexts of tests can be prepared by {@code spring-boot:process-test-aot} and run with {@code spring.aot.enabled};
- * their clusters start with them, as ever. Native images of tests have not been tried.
+ * Spring Boot 4.1 and 3.5 are supported. The properties and deployment beans also work without Spring Boot. Test
+ * contexts can be processed ahead of time; native test images are untested.
  */
 @NullMarked
 package io.clusterjar.spring;

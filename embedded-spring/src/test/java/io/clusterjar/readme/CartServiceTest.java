@@ -15,7 +15,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 @EmbeddedRedisCluster(masters = 3, replicas = 1, clientDefaults = ClientDefaults.GENTLE)
 class CartServiceTest {
     @Autowired
-    StringRedisTemplate redis; // in life: your own service
+    StringRedisTemplate redis; // or your own service
 
     @Autowired
     EmbeddedCluster cluster;

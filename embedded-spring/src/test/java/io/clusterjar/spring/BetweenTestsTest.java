@@ -87,7 +87,7 @@ class BetweenTestsTest {
                 .contains("50");
         instance.server.network().isolate(instance.server.node(0));
         assertThatThrownBy(() -> manager.afterTestMethod(instance, test, null))
-                .hasMessageContaining("test has left faults in force")
+                .hasMessageContaining("test ended with active faults")
                 .hasMessageContaining("node-1");
         assertThat(instance.server.faults()).isEmpty();
 

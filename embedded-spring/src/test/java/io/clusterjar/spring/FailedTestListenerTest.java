@@ -77,7 +77,7 @@ class FailedTestListenerTest {
         assertThat(told)
                 .containsOnlyOnce("faults in force:\n  crash of node-")
                 .contains(
-                        "there was a fail-over",
+                        "a failover occurred",
                         "spring.data.redis.timeout is not set",
                         "clientDefaults = GENTLE",
                         Unprepared.class.getName());

@@ -127,7 +127,7 @@ class TurnoverTest {
         instance.cluster.node(0).crash();
 
         assertThatThrownBy(() -> manager.afterTestMethod(instance, Case.method(), null))
-                .hasMessageContaining("test has left faults in force")
+                .hasMessageContaining("test ended with active faults")
                 .hasMessageContaining("crash of node-1");
         assertThat(manager.getTestContext().hasApplicationContext()).isFalse();
     }
