@@ -31,7 +31,7 @@ class JournalAssertTest {
         assertThatExceptionOfType(AssertionError.class)
                 .isThrownBy(assertion)
                 .withMessageContainingAll(parts)
-                .withMessageContaining(StateInMessage.TITLE);
+                .withMessageContaining("Redis state at assertion failure:");
     }
 
     @Test

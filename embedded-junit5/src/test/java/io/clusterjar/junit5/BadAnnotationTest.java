@@ -94,7 +94,7 @@ class BadAnnotationTest {
     void shouldNameTheValueThatIsRefused() {
         assertRefused(NoMasters.class, "@RedisCluster on NoMasters", "masters=0 is not within 1 to 1000");
         assertRefused(NegativeReplicas.class, "@RedisCluster on NegativeReplicas", "replicas=-1 must be at least 0");
-        assertRefused(NegativeStandaloneReplicas.class, "@RedisStandalone on", "replicas=-1 is not");
+        assertRefused(NegativeStandaloneReplicas.class, "@RedisStandalone on", "replicas=-1 must be at least 0");
         assertRefused(NegativeMinReplicas.class, "minReplicasToWrite=-1 is not 0 or more");
         assertRefused(OddTimeout.class, "nodeTimeout=\"soon\" must be a number followed by ms, s, m or h");
         assertRefused(UnknownConfig.class, "cluster-node-timout", "cluster-node-timeout");
