@@ -106,7 +106,7 @@ class JournalAssertTest {
 
             assertThat(journal).received("BLPOP").onKey(KEY).once();
             assertThat(journal).inOrder("BLPOP").hasNoErrors();
-            assertFails(() -> assertThat(journal).didNotReceive("BLPOP"), "BLPOP cart:42 0 -> waits for ");
+            assertFails(() -> assertThat(journal).didNotReceive("BLPOP"), "BLPOP cart:42 0 -> pending for ");
             assertFails(() -> assertThat(journal).received("GET"), "\npending requests:\n", "BLPOP cart:42 0");
 
             journal.clear(); // it was asked before
@@ -132,7 +132,7 @@ class JournalAssertTest {
         assertFails(
                 () -> assertThat(journal).received(command("SET").nth(2)).onKey(KEY), "received SET cart:42, number 2");
         assertThat(journal).inOrder(command("SET").nth(2), command("SET").key(KEY));
-        assertFails(() -> assertThat(journal).inOrder(command("SET").nth(4)), "no SET, number 4 came");
+        assertFails(() -> assertThat(journal).inOrder(command("SET").nth(4)), "there was no SET, number 4");
         assertFails(
                 () -> assertThat(journal)
                         .inOrder(command("SET").nth(2), command("SET").first(2)),

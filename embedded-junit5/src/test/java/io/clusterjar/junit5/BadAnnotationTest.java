@@ -92,19 +92,19 @@ class BadAnnotationTest {
 
     @Test
     void shouldNameTheValueThatIsRefused() {
-        assertRefused(NoMasters.class, "@RedisCluster on NoMasters", "masters=0 is not within 1 to 1000");
+        assertRefused(NoMasters.class, "@RedisCluster on NoMasters", "masters=0 must be between 1 and 1000");
         assertRefused(NegativeReplicas.class, "@RedisCluster on NegativeReplicas", "replicas=-1 must be at least 0");
         assertRefused(NegativeStandaloneReplicas.class, "@RedisStandalone on", "replicas=-1 must be at least 0");
-        assertRefused(NegativeMinReplicas.class, "minReplicasToWrite=-1 is not 0 or more");
+        assertRefused(NegativeMinReplicas.class, "minReplicasToWrite=-1 must be 0 or more");
         assertRefused(OddTimeout.class, "nodeTimeout=\"soon\" must be a number followed by ms, s, m or h");
         assertRefused(UnknownConfig.class, "cluster-node-timout", "cluster-node-timeout");
         assertRefused(ConfigWithoutValue.class, "config=\"appendonly\" must have the form \"name=value\"");
         assertRefused(BadConfigValue.class, "repl-backlog-size", "lots");
         assertRefused(ConfigTwice.class, "config sets repl-backlog-size twice");
         assertRefused(PasswordTwice.class, "@RedisStandalone on PasswordTwice", "password and requirepass in config are both set");
-        assertRefused(BadCustomizer.class, "customizer " + NoLoops.class.getName() + ": eventLoops=0 is not");
+        assertRefused(BadCustomizer.class, "customizer " + NoLoops.class.getName() + ": eventLoops=0 must be");
         assertRefused(CustomizerThatCannotBeMade.class, "WithArgument requires a no-argument constructor");
-        assertRefused(TooFewPorts.class, "ports=[7001, 7002] names 2 ports for 3 nodes");
+        assertRefused(TooFewPorts.class, "ports=[7001, 7002] has 2 ports for 3 nodes");
     }
 
     @Test
@@ -209,7 +209,7 @@ class BadAnnotationTest {
         assertRefused(StandaloneInCluster.class, "use EmbeddedCluster");
         assertRefused(StandaloneClientInCluster.class, "a single-node client", "@Node(\"node-1\")");
         assertRefused(NodeWithoutQualifier.class, "select a node", "@Master(\"key\")");
-        assertRefused(NodeOutOfRange.class, "node=node-8 is none of [node-1 (127.0.0.1:");
+        assertRefused(NodeOutOfRange.class, "node=node-8 is not one of [node-1 (127.0.0.1:");
         assertRefused(NoReplica.class, "has no running replica");
         assertRefused(TwoQualifiers.class, "has @Master and @Node; use only one");
         assertRefused(ViewWithoutName.class, "requires a view name", "@View(\"z1\")");

@@ -58,9 +58,9 @@ class FailureReportTest {
         assertThat(error.getMessage())
                 .startsWith("expected: <expected> but was: <actual>\nRedis state at test failure:\n")
                 .contains("node-1", "master", "replica of", "epoch", "down")
-                .containsPattern("faults in force:\n  .*node-1")
+                .containsPattern("active faults:\n  .*node-1")
                 .containsPattern("last events:\n")
-                .containsOnlyOnce("faults in force");
+                .containsOnlyOnce("active faults");
         assertThat(error.getStackTrace())
                 .anySatisfy(frame -> assertThat(frame.getMethodName()).isEqualTo("fails"));
     }
@@ -95,7 +95,7 @@ class FailureReportTest {
     void shouldTellTheStateOnceWhenTheAssertionHasToldIt() {
         assertThat(Kit.failure(OwnAssertionCase.class).getMessage())
                 .contains("2 masters", "see the state above", "VIOLATION")
-                .containsOnlyOnce("faults in force");
+                .containsOnlyOnce("active faults");
     }
 
     @RedisStandalone

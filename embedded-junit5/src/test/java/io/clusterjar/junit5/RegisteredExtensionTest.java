@@ -295,12 +295,12 @@ class RegisteredExtensionTest {
     void shouldSayWhatCannotBeWhereItIsSaid() {
         RedisClusterExtension.Builder builder = RedisClusterExtension.builder();
 
-        assertThatThrownBy(() -> builder.masters(0)).hasMessageContaining("masters=0 is not within 1 to 1000");
+        assertThatThrownBy(() -> builder.masters(0)).hasMessageContaining("masters=0 must be between 1 and 1000");
         assertThatThrownBy(() -> builder.config("cluster-node-timout", "1"))
                 .hasMessageContaining("cluster-node-timeout");
         assertThat(Kit.failure(WrongLater.class))
                 .hasMessageContainingAll(
-                        "RedisClusterExtension WrongLater.REDIS", "ports=[7001, 7002] names 2 ports for 3 nodes");
+                        "RedisClusterExtension WrongLater.REDIS", "ports=[7001, 7002] has 2 ports for 3 nodes");
     }
 
     @Test

@@ -209,7 +209,7 @@ class SimulatedClusterTest {
         assertThat(failure).isExactlyInstanceOf(AssertionFailedError.class);
         assertThat(failure.getMessage())
                 .startsWith("odd ==> expected: <1> but was: <0>\n")
-                .contains("seed 2, after 5000 ms; it alone: -Dclusterjar.seed=2 or CLUSTERJAR_SEED=2\n")
+                .contains("seed 2 failed after 5s; reproduce with -Dclusterjar.seed=2 or CLUSTERJAR_SEED=2\n")
                 .contains("clusterjar-replay: v=3 by=")
                 .contains("fault @100+50 pause node-1")
                 .contains("node-1")
@@ -239,9 +239,9 @@ class SimulatedClusterTest {
         assertThat(again.finished().stream()
                         .map(event -> event.getTestDescriptor().getDisplayName()))
                 .containsExactly("replay");
-        assertThat(failure(again).getMessage()).contains("seed 4, after 5000 ms");
+        assertThat(failure(again).getMessage()).contains("seed 4 failed after 5s");
         assertThat(failure(run(LifecycleCase.class, "clusterjar.replay", line)))
-                .hasMessageContaining("belongs to a different fault plan");
+                .hasMessageContaining("is of other faults");
     }
 
     private static Throwable failure(Events events) {
@@ -344,12 +344,11 @@ class SimulatedClusterTest {
         assertThat(Kit.messages(EndlessCase.class))
                 .singleElement()
                 .asString()
-                .contains("threads did not finish within 3s of healing: thread neverEnds waits at io.clusterjar.");
+                .contains("has not ended within 3000 ms of healing: thread neverEnds waits at io.clusterjar.");
         assertThat(Kit.messages(BadSeedsCase.class))
                 .singleElement()
                 .asString()
-                .contains(
-                        "@SimulatedCluster on BadSeedsCase.never(): seeds=\"1-3\" must consist of numbers and ranges");
+                .contains("@SimulatedCluster on BadSeedsCase.never(): seeds=\"1-3\" is not made of numbers and ranges");
         assertThat(Kit.messages(BadShapeCase.class))
                 .singleElement()
                 .asString()
@@ -371,13 +370,13 @@ class SimulatedClusterTest {
         assertThat(Kit.messages(LettuceCase.class))
                 .singleElement()
                 .asString()
-                .contains(" of never: io.lettuce.core.cluster.RedisClusterClient cannot live in virtual time")
+                .contains(" of never: io.lettuce.core.cluster.RedisClusterClient is not supported in virtual time")
                 .contains("SimulatedClient, History")
                 .contains("UnifiedJedis, RedisClusterClient, JedisCluster and Jedis");
         assertThat(Kit.messages(RedissonCase.class))
                 .singleElement()
                 .asString()
-                .contains("org.redisson.api.RedissonClient cannot live in virtual time");
+                .contains("org.redisson.api.RedissonClient is not supported in virtual time");
     }
 
     @RedisCluster

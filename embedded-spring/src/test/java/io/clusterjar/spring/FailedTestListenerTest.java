@@ -75,7 +75,7 @@ class FailedTestListenerTest {
         String told = told(instance, true);
 
         assertThat(told)
-                .containsOnlyOnce("faults in force:\n  crash of node-")
+                .containsOnlyOnce("active faults:\n  crash of node-")
                 .contains(
                         "a failover occurred",
                         "spring.data.redis.timeout is not set",
@@ -126,7 +126,7 @@ class FailedTestListenerTest {
     @Test
     void shouldGiveNoAdviceWhenThereIsNothingToAdvise() throws Exception {
         assertThat(told(new Unprepared(), false))
-                .contains("faults in force: none")
+                .contains("active faults: none")
                 .doesNotContain("fail-over");
         assertThat(told(new Prepared(), true)).contains("crash of node-").doesNotContain("GENTLE");
     }
