@@ -22,8 +22,8 @@ public final class AttributeText {
     public static Duration duration(String name, String text) {
         Matcher matcher = DURATION.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    name + "=\"" + text + "\" must be a number followed by ms, s, m or h, such as \"500ms\" or \"15s\"");
+            throw new IllegalArgumentException(name + "=\"" + text
+                    + "\" must be a number followed by ms, s, m or h, such as \"500ms\" or \"15s\"");
         }
         long count = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

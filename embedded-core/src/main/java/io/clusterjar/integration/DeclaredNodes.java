@@ -69,7 +69,8 @@ public record DeclaredNodes(
      */
     public DeclaredNodes engine(NodeEngine... wanted) {
         if (wanted.length > 1) {
-            throw new IllegalArgumentException("engine=" + Arrays.toString(wanted) + " must contain at most one engine");
+            throw new IllegalArgumentException(
+                    "engine=" + Arrays.toString(wanted) + " must contain at most one engine");
         }
         NodeEngine one = wanted.length == 0 ? null : wanted[0];
         return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, one);

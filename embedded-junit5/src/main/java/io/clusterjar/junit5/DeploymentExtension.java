@@ -79,8 +79,8 @@ abstract sealed class DeploymentExtension
         }
         for (Parameter parameter : context.getRequiredTestMethod().getParameters()) {
             if (parameter.isAnnotationPresent(View.class) || parameter.getType() == Journal.class) {
-                throw new TestAbortedException(
-                        "parameter=" + parameter + " requires engine EMBEDDED, but the engine is " + deployment.engine());
+                throw new TestAbortedException("parameter=" + parameter
+                        + " requires engine EMBEDDED, but the engine is " + deployment.engine());
             }
         }
     }

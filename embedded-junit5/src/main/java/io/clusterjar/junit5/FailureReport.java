@@ -96,7 +96,8 @@ final class FailureReport {
     @SuppressWarnings("deprecation") // Custom assertions may still use the released heading.
     private static boolean isToldBy(Throwable failure, List<DeploymentHolder> running) {
         String message = String.valueOf(failure.getMessage());
-        return running.size() == 1 && (message.contains(DeploymentState.ASSERTION_TITLE) || message.contains(StateInMessage.TITLE));
+        return running.size() == 1
+                && (message.contains(DeploymentState.ASSERTION_TITLE) || message.contains(StateInMessage.TITLE));
     }
 
     private static String state(DeploymentHolder holder) {

@@ -46,9 +46,8 @@ final class ParameterRequest {
     private static String missing(Optional<Declared> declared) {
         return declared.map(wanted -> "no deployment is running, because " + wanted.request()
                         + " starts one per test; declare the parameter on a test, @BeforeEach or @AfterEach")
-                .orElse(
-                        "no deployment is declared; annotate the method or class with @RedisCluster, "
-                                + "@RedisStandalone or @RedisSentinel, or register an extension");
+                .orElse("no deployment is declared; annotate the method or class with @RedisCluster, "
+                        + "@RedisStandalone or @RedisSentinel, or register an extension");
     }
 
     private void checkQualifiers() {

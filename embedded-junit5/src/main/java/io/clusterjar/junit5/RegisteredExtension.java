@@ -44,8 +44,7 @@ abstract sealed class RegisteredExtension<D extends RedisDeployment> extends Dep
                 all.isEmpty()
                         ? "No deployment is running: it is available from @BeforeAll for a static field, "
                                 + "and from @BeforeEach for an instance field"
-                        : all.size()
-                                + " deployments are running in parallel; inject the deployment as a parameter");
+                        : all.size() + " deployments are running in parallel; inject the deployment as a parameter");
     }
 
     /** A per-class test instance is created before {@link #beforeAll}. */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -111,7 +111,9 @@ final class SeedPlayer implements ParameterResolver, InvocationInterceptor {
             SeedResult result, PreparedRun prepared, Throwable failure, ExtensionContext context) {
         StringBuilder out = new StringBuilder();
         out.append("seed ").append(result.seed());
-        out.append(" failed after ").append(Durations.format(result.violatedAt())).append("; reproduce with -D");
+        out.append(" failed after ")
+                .append(Durations.format(result.violatedAt()))
+                .append("; reproduce with -D");
         out.append(
                         result.hasFaultsOfItsSeed()
                                 ? SimulatedSeeds.SEED_PARAMETER + "=" + result.seed() + " or CLUSTERJAR_SEED="

@@ -67,8 +67,8 @@ final class SimulatedParameters {
             return jedis;
         } catch (LinkageError e) {
             throw new ParameterResolutionException(
-                    "parameter " + parameter.getParameter()
-                            + ": simulations require Jedis 7 or 8 on the class path: " + e,
+                    "parameter " + parameter.getParameter() + ": simulations require Jedis 7 or 8 on the class path: "
+                            + e,
                     e);
         }
     }

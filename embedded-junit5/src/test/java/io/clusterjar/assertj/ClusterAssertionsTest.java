@@ -73,7 +73,9 @@ class ClusterAssertionsTest {
     void shouldNotCallAClusterWellOfWhichNoNodeRuns(EmbeddedCluster cluster) {
         cluster.node(0).crash();
 
-        assertFails(() -> assertThat(cluster).isClusterOk(), "cluster_state:ok on every running node, but no node is running");
+        assertFails(
+                () -> assertThat(cluster).isClusterOk(),
+                "cluster_state:ok on every running node, but no node is running");
         assertFails(() -> assertThat(cluster).hasConverged(), "all nodes to agree");
         assertThat(cluster.isClusterOk()).isFalse();
         cluster.node(0).restart();
@@ -121,7 +123,7 @@ class ClusterAssertionsTest {
                 .isThrownBy(() -> cluster.await().atMost(Duration.ofMillis(50)).untilAsserted(() -> assertThat(old)
                         .isMaster()))
                 .withMessageContaining("to be running, but it is down")
-                .withMessageContaining("awaited, but not within PT0.05S")
+                .withMessageContaining("Timed out after 50ms")
                 .withCauseInstanceOf(AssertionError.class);
     }
 

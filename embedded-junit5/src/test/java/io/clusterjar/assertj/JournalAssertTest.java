@@ -92,7 +92,9 @@ class JournalAssertTest {
         assertFails(() -> assertThat(journal).received("GET").onKey("cart:43"), "GET cart:43", "GET cart:42 -> nil");
         assertFails(() -> assertThat(journal).didNotReceive("GET"), "the nodes not to have received GET:\n");
         assertFails(
-                () -> assertThat(journal).inOrder("GET", "SET"), "after 1 matches there was no SET", "GET cart:42 -> nil");
+                () -> assertThat(journal).inOrder("GET", "SET"),
+                "after 1 matches there was no SET",
+                "GET cart:42 -> nil");
         ClusterNode other = cluster.masterOf("{b}");
         assertFails(() -> assertThat(journal).node(other).received("GET"), other.name() + " to have received GET");
     }
@@ -136,7 +138,7 @@ class JournalAssertTest {
         assertFails(
                 () -> assertThat(journal)
                         .inOrder(command("SET").nth(2), command("SET").first(2)),
-                "after 1 of them");
+                "after 1 matches");
     }
 
     @Test

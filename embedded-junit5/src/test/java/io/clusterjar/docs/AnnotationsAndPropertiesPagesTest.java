@@ -27,17 +27,18 @@ class AnnotationsAndPropertiesPagesTest {
                 .filter(section -> section.contains("`@" + annotation.getSimpleName() + "`"))
                 .collect(Collectors.joining());
 
-        assertThat(annotation.getDeclaredMethods())
-                .extracting(Method::getName)
-                .allSatisfy(name -> assertThat(sections).contains("\n| `" + name + "` |"));
+        assertThat(annotation.getDeclaredMethods()).extracting(Method::getName).allSatisfy(name -> assertThat(sections)
+                .contains("\n| `" + name + "` |"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "embedded-core/src/test/java/io/clusterjar/compatibility/ReleasedSettingsTest.java",
-        "embedded-junit5/src/test/java/io/clusterjar/junit5/ReleasedSettingsTest.java",
-        "embedded-spring/src/test/java/io/clusterjar/spring/ReleasedPropertiesTest.java",
-        "embedded-spring/src/main/resources/META-INF/spring-configuration-metadata.json"})
+    @ValueSource(
+            strings = {
+                "embedded-core/src/test/java/io/clusterjar/compatibility/ReleasedSettingsTest.java",
+                "embedded-junit5/src/test/java/io/clusterjar/junit5/ReleasedSettingsTest.java",
+                "embedded-spring/src/test/java/io/clusterjar/spring/ReleasedPropertiesTest.java",
+                "embedded-spring/src/main/resources/META-INF/spring-configuration-metadata.json"
+            })
     void shouldListEverySetting(String source) throws IOException {
         String page = read("docs/reference/properties.md");
         // The keys of the clusterjar.config map are Redis parameters, which have their own page.

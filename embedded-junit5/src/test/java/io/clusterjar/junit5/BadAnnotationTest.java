@@ -92,7 +92,7 @@ class BadAnnotationTest {
 
     @Test
     void shouldNameTheValueThatIsRefused() {
-        assertRefused(NoMasters.class, "@RedisCluster on NoMasters", "masters=0 must be between 1 and 1000");
+        assertRefused(NoMasters.class, "@RedisCluster on NoMasters", "masters=0 is not within 1 to 1000");
         assertRefused(NegativeReplicas.class, "@RedisCluster on NegativeReplicas", "replicas=-1 must be at least 0");
         assertRefused(NegativeStandaloneReplicas.class, "@RedisStandalone on", "replicas=-1 must be at least 0");
         assertRefused(NegativeMinReplicas.class, "minReplicasToWrite=-1 must be 0 or more");
@@ -101,8 +101,11 @@ class BadAnnotationTest {
         assertRefused(ConfigWithoutValue.class, "config=\"appendonly\" must have the form \"name=value\"");
         assertRefused(BadConfigValue.class, "repl-backlog-size", "lots");
         assertRefused(ConfigTwice.class, "config sets repl-backlog-size twice");
-        assertRefused(PasswordTwice.class, "@RedisStandalone on PasswordTwice", "password and requirepass in config are both set");
-        assertRefused(BadCustomizer.class, "customizer " + NoLoops.class.getName() + ": eventLoops=0 must be");
+        assertRefused(
+                PasswordTwice.class,
+                "@RedisStandalone on PasswordTwice",
+                "password and requirepass in config are both set");
+        assertRefused(BadCustomizer.class, "customizer " + NoLoops.class.getName() + ": eventLoops=0 is not");
         assertRefused(CustomizerThatCannotBeMade.class, "WithArgument requires a no-argument constructor");
         assertRefused(TooFewPorts.class, "ports=[7001, 7002] has 2 ports for 3 nodes");
     }
@@ -202,7 +205,8 @@ class BadAnnotationTest {
 
     @Test
     void shouldSayWhatAParameterCouldBe() {
-        assertRefused(MasterInStandalone.class, "@Master requires a cluster", "@RedisStandalone on", "@Node(\"node-1\")");
+        assertRefused(
+                MasterInStandalone.class, "@Master requires a cluster", "@RedisStandalone on", "@Node(\"node-1\")");
         assertRefused(ClusterInStandalone.class, "requires a cluster", "use EmbeddedRedis");
         assertRefused(ClusterInSentinel.class, "requires a cluster", "use EmbeddedSentinel");
         assertRefused(ClusterClientInStandalone.class, "JedisCluster requires a cluster", "standalone");

@@ -142,6 +142,7 @@ class EngineTest {
 
     @Test
     void shouldRefuseTwoEngines() {
-        assertThat(Kit.failure(Undecided.class)).hasMessageContaining("engine=[EMBEDDED, PROCESS] must contain at most one engine");
+        assertThat(Kit.failure(Undecided.class))
+                .hasMessageContaining("engine=[EMBEDDED, PROCESS] must contain at most one engine");
     }
 }

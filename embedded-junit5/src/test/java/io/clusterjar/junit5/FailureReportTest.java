@@ -114,8 +114,7 @@ class FailureReportTest {
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
         assertThat(trace.toString())
-                .contains(
-                        "Suppressed: io.clusterjar.integration.DeploymentState: Redis state at test failure:");
+                .contains("Suppressed: io.clusterjar.integration.DeploymentState: Redis state at test failure:");
     }
 
     @RedisStandalone

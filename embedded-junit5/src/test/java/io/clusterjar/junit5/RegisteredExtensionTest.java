@@ -256,7 +256,9 @@ class RegisteredExtensionTest {
                                 "--- RedisStandaloneExtension Two.SESSIONS\nnodes:\n",
                                 "fails.html",
                                 "fails-deployment-2.html"));
-        assertThatIllegalStateException().isThrownBy(Two.ORDERS::cluster).withMessageContaining("No deployment is running");
+        assertThatIllegalStateException()
+                .isThrownBy(Two.ORDERS::cluster)
+                .withMessageContaining("No deployment is running");
         assertThatIllegalStateException().isThrownBy(Two.cluster::masters);
     }
 
@@ -295,7 +297,7 @@ class RegisteredExtensionTest {
     void shouldSayWhatCannotBeWhereItIsSaid() {
         RedisClusterExtension.Builder builder = RedisClusterExtension.builder();
 
-        assertThatThrownBy(() -> builder.masters(0)).hasMessageContaining("masters=0 must be between 1 and 1000");
+        assertThatThrownBy(() -> builder.masters(0)).hasMessageContaining("masters=0 is not within 1 to 1000");
         assertThatThrownBy(() -> builder.config("cluster-node-timout", "1"))
                 .hasMessageContaining("cluster-node-timeout");
         assertThat(Kit.failure(WrongLater.class))

@@ -241,7 +241,7 @@ class SimulatedClusterTest {
                 .containsExactly("replay");
         assertThat(failure(again).getMessage()).contains("seed 4 failed after 5s");
         assertThat(failure(run(LifecycleCase.class, "clusterjar.replay", line)))
-                .hasMessageContaining("is of other faults");
+                .hasMessageContaining("belongs to a different fault plan");
     }
 
     private static Throwable failure(Events events) {
@@ -344,7 +344,7 @@ class SimulatedClusterTest {
         assertThat(Kit.messages(EndlessCase.class))
                 .singleElement()
                 .asString()
-                .contains("has not ended within 3000 ms of healing: thread neverEnds waits at io.clusterjar.");
+                .contains("did not finish within 3s of healing: thread neverEnds waits at io.clusterjar.");
         assertThat(Kit.messages(BadSeedsCase.class))
                 .singleElement()
                 .asString()
