@@ -111,7 +111,7 @@ class PowerLossTest {
     void shouldTryAgainAsOftenAsLinuxCan(int retries) {
         assertThatThrownBy(() -> cluster.network().tcpRetries(retries))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("retries=" + retries + " is not within 0 to 255");
+                .hasMessage("retries=" + retries + " must be between 0 and 255");
     }
 
     @Test

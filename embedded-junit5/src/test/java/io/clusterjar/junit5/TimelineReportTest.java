@@ -95,7 +95,7 @@ class TimelineReportTest {
                 .containsPattern("node-\\d: crashed\n")
                 .containsPattern("node-\\d: is elected master, epoch \\d+")
                 .contains("VIOLATION: losesItsMaster(")
-                .endsWith("the whole timeline: " + page.toAbsolutePath() + "\n");
+                .endsWith("Full timeline: " + page.toAbsolutePath() + "\n");
         assertThat(Files.readString(page)).startsWith("<!DOCTYPE html>").contains("the cart is empty");
         assertThat(Files.readString(page.resolveSibling("losesItsMaster.jsonl")))
                 .contains("\"kind\":\"crashed\"", "\"kind\":\"elected\"", "\"kind\":\"violation\"");
@@ -152,7 +152,7 @@ class TimelineReportTest {
     void shouldWriteNothingWhenNobodyWantsFiles() {
         String message = failures(CrashCase.class, "none").get(0).getMessage();
 
-        assertThat(message).contains("crashed").doesNotContain("the whole timeline");
+        assertThat(message).contains("crashed").doesNotContain("Full timeline");
     }
 
     @Test
@@ -161,6 +161,6 @@ class TimelineReportTest {
 
         String message = failures(CrashCase.class, taken.toString()).get(0).getMessage();
 
-        assertThat(message).startsWith("the cart is empty").contains("the timeline could not be written to " + taken);
+        assertThat(message).startsWith("the cart is empty").contains("Cannot write the timeline to " + taken);
     }
 }
