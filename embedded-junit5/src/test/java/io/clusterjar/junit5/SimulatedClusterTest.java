@@ -348,7 +348,8 @@ class SimulatedClusterTest {
         assertThat(Kit.messages(BadSeedsCase.class))
                 .singleElement()
                 .asString()
-                .contains("@SimulatedCluster on BadSeedsCase.never(): seeds=\"1-3\" is not made of numbers and ranges");
+                .contains(
+                        "@SimulatedCluster on BadSeedsCase.never(): seeds=\"1-3\" must consist of numbers and ranges");
         assertThat(Kit.messages(BadShapeCase.class))
                 .singleElement()
                 .asString()
