@@ -213,13 +213,13 @@ public final class EmbeddedCluster extends RedisDeployment {
      * Distributes the slots over all running masters in proportion to their weights.
      *
      * @param weights a weight of 0 or more per master; the default is 1, and 0 removes all slots from a master
-     * @param hears a progress listener, called on the calling thread after each slot
+     * @param listener a progress listener, called on the calling thread after each slot
      */
-    public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> hears) {
+    public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> listener) {
         Objects.requireNonNull(weights, "weights");
-        Objects.requireNonNull(hears, "hears");
+        Objects.requireNonNull(listener, "hears");
         requireOurs("rebalance()");
-        return new Operator(this).rebalance(weights, hears);
+        return new Operator(this).rebalance(weights, listener);
     }
 
     /**

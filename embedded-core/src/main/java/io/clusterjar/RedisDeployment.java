@@ -550,10 +550,10 @@ public abstract sealed class RedisDeployment implements AutoCloseable
             return null;
         });
         if (!launcher.isWhole()) {
-            await().standing("settled", this::isSettled);
+            await().standing("all nodes have loaded their data and connected", this::isSettled);
             return;
         }
-        await().standing("ready", this::isReady);
+        await().standing("the deployment is ready for clients", this::isReady);
         announce();
     }
 

@@ -136,6 +136,16 @@ class ExternalServersTest {
     }
 
     @Test
+    void shouldKeepPasswordsOutOfMessages() {
+        assertThatThrownBy(external().config("user", "alice on >secret ~* +@all")::start)
+                .hasMessageContaining("user=alice")
+                .hasMessageNotContaining("secret");
+        assertThatThrownBy(external().config("tls-key-file-pass", "secret")::start)
+                .hasMessageContaining("tls-key-file-pass=(redacted)")
+                .hasMessageNotContaining("secret");
+    }
+
+    @Test
     void shouldGiveBackWhatItHasChanged() {
         EmbeddedClusterBuilder wanted =
                 external().config(Map.of("maxmemory", "100mb", "user", "alice on >secret ~* +@all"));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** What embedded nodes print with the JVM's default logging configuration. */
 @Isolated
 class NodeWarningsTest {
-    private final Logger logger = Logger.getLogger("io.clusterjar.node");
+    private final Logger logger = Logger.getLogger("io.clusterjar");
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final Handler handler = new Handler() {
         @Override
@@ -42,6 +42,15 @@ class NodeWarningsTest {
     void restore() {
         logger.removeHandler(handler);
         logger.setUseParentHandlers(true);
+    }
+
+    @Test
+    void shouldNameTheNodeWhenAScriptLogs() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().startStepped(1)) {
+            cluster.node(1).execute("EVAL", "redis.log(redis.LOG_WARNING, 'low', 'stock')", "0");
+        }
+
+        assertThat(lines).containsExactly("node-2: low stock");
     }
 
     @Test

@@ -24,6 +24,11 @@ public interface NodeLog {
         }
     }
 
+    /** Returns the text that identifies the node at the start of a line that goes to another logger. */
+    default String prefix() {
+        return "";
+    }
+
     /** Writes a line with {@link Severity#PROGRESS}. */
     default void progress(String text) {
         log(Severity.PROGRESS, text);

@@ -41,20 +41,20 @@ public final class AttributeText {
      *
      * @throws IllegalArgumentException when a line is not of that form, or a name comes twice
      */
-    public static Map<String, String> parameters(String... lines) {
+    public static Map<String, String> parameters(String attribute, String[] lines) {
         Map<String, String> parameters = new LinkedHashMap<>();
         for (String line : lines) {
             int equals = line.indexOf('=');
             String name = line.substring(0, Math.max(0, equals)).strip().toLowerCase(Locale.ROOT);
             if (name.isEmpty()) {
-                throw new IllegalArgumentException("config=\"" + line + "\" must have the form \"name=value\"");
+                throw new IllegalArgumentException(attribute + "=\"" + line + "\" must have the form \"name=value\"");
             }
             String value = line.substring(equals + 1).strip();
             String before = parameters.put(name, value);
             if (before != null && (name.equals("user") || name.equals("rename-command"))) {
                 parameters.put(name, before + "\n" + value);
             } else if (before != null) {
-                throw new IllegalArgumentException("config sets " + name + " twice");
+                throw new IllegalArgumentException(attribute + " sets " + name + " twice");
             }
         }
         return parameters;

@@ -38,7 +38,7 @@ public record DeclaredNodes(
      * @throws IllegalArgumentException when {@code config} cannot be read, or names a password beside {@code password}
      */
     public static DeclaredNodes of(int minReplicasToWrite, String[] config, String password, int[] ports) {
-        Map<String, String> parameters = AttributeText.parameters(config);
+        Map<String, String> parameters = AttributeText.parameters("config", config);
         if (!password.isEmpty() && parameters.containsKey(PASSWORD)) {
             throw new IllegalArgumentException("password and " + PASSWORD + " in config are both set; remove one");
         }

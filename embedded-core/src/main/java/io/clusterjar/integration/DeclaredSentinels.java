@@ -38,7 +38,7 @@ public record DeclaredSentinels(
                 sentinels,
                 quorum,
                 downAfter.isBlank() ? null : AttributeText.duration("downAfter", downAfter),
-                AttributeText.parameters(config),
+                AttributeText.parameters("sentinelConfig", config),
                 port);
     }
 

@@ -1,6 +1,7 @@
 package io.clusterjar.launch;
 
 import io.clusterjar.base.LazyLogger;
+import io.clusterjar.base.NodeLog;
 import io.clusterjar.election.Ballot;
 import io.clusterjar.gossip.KnownNode;
 import io.clusterjar.timeline.EventKind;
@@ -79,6 +80,16 @@ final class EventTrace implements ResidentTrace {
     @Override
     public void log(String text) {
         LOG.log(Level.DEBUG, () -> node + ": " + text);
+    }
+
+    @Override
+    public String prefix() {
+        return node + ": ";
+    }
+
+    @Override
+    public NodeLog nodeLog() {
+        return this;
     }
 
     @Override

@@ -51,11 +51,6 @@ public final class Encryption {
      *
      * @throws IllegalArgumentException when they ask for TLS now and cannot have it; the message says why
      */
-    public static void begin(Net net, ServerConfig config) {
-        begin(net, config, new NodeLog() {});
-    }
-
-    /** Same as {@link #begin(Net, ServerConfig)}, but logs rejected changes to {@code log}. */
     public static void begin(Net net, ServerConfig config, NodeLog log) {
         Encryption encryption = new Encryption(net, config, log);
         encryption.apply(false);

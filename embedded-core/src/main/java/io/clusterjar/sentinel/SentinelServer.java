@@ -119,11 +119,12 @@ public final class SentinelServer implements Resident {
                 new Engine.Ports(ports.clock(), ports.timers(), ports.random(), ports.memory()),
                 config,
                 ServerMode.SENTINEL);
+        engine.setLog(trace.nodeLog());
         brain = newBrain();
         engine.add(new SentinelCommands(this));
         commands = new EngineCommands(engine);
         engine.commands().rename(config.renamed());
-        Encryption.begin(ports.net(), config);
+        Encryption.begin(ports.net(), config, trace.nodeLog());
         doors = new ClientDoors(ports.net(), config, address, engine);
         String told = config.filePath();
         fileName = told == null ? FILE : told.substring(Math.max(told.lastIndexOf('/'), told.lastIndexOf('\\')) + 1);

@@ -79,7 +79,7 @@ final class Debugger {
         machine.lua.watch(on);
         machine.lua.listen(session);
         try {
-            Script script = Scripts.compile(machine, call.args().copy(1));
+            Script script = Scripts.compile(engine, machine, call.args().copy(1));
             Scripts.passWords(machine, call.args());
             CallOutcome outcome = on.debug(call, machine, script, readOnly, session);
             if (!wish.synchronous) {

@@ -68,8 +68,8 @@ final class LibraryCompiler {
         return new FunctionLibrary(header.name(), source, functions);
     }
 
-    private static LuaTable globals(Registration registration) {
-        LuaTable redis = RedisLibrary.openLoading(registration::register);
+    private LuaTable globals(Registration registration) {
+        LuaTable redis = RedisLibrary.openLoading(engine, registration::register);
         ScriptMachine.knowsItsNames(redis);
         LuaTable globals = new LuaTable(0, 1);
         globals.set("redis", redis);
@@ -85,7 +85,7 @@ final class LibraryCompiler {
         } catch (LuaError error) {
             throw new IllegalArgumentException("Error compiling function: " + error.getMessage(), error);
         } catch (RuntimeException unforeseen) {
-            String message = ScriptMachine.failed(library, unforeseen);
+            String message = ScriptMachine.failed(engine, library, unforeseen);
             throw new IllegalArgumentException("Error compiling function: " + message, unforeseen);
         }
         try {
@@ -101,7 +101,7 @@ final class LibraryCompiler {
             throw new IllegalArgumentException("Error registering functions: ERR " + stopped.getMessage(), stopped);
         } catch (RuntimeException unforeseen) {
             machine.lua.reset();
-            String message = ScriptMachine.failed(library, unforeseen);
+            String message = ScriptMachine.failed(engine, library, unforeseen);
             throw new IllegalArgumentException("Error registering functions: ERR " + message, unforeseen);
         }
     }

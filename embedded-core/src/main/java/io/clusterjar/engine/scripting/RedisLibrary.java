@@ -66,20 +66,20 @@ final class RedisLibrary {
         table.set("REPL_SLAVE", (double) REPL_REPLICA);
         table.set("REPL_REPLICA", (double) REPL_REPLICA);
         table.set("REPL_ALL", (double) REPL_ALL);
-        addCommon(table);
+        addCommon(engine, table);
         return table;
     }
 
     /** The library as functions see it while they are loaded. */
-    static LuaTable openLoading(JavaFunction registration) {
+    static LuaTable openLoading(Engine engine, JavaFunction registration) {
         LuaTable table = new LuaTable(0, 8);
         table.set("register_function", registration);
-        addCommon(table);
+        addCommon(engine, table);
         return table;
     }
 
-    private static void addCommon(LuaTable table) {
-        table.set("log", (JavaFunction) RedisLibrary::log);
+    private static void addCommon(Engine engine, LuaTable table) {
+        table.set("log", (JavaFunction) call -> log(engine, call));
         String[] levels = {"LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING"};
         for (int i = 0; i < levels.length; i++) {
             table.set(levels[i], (double) i);
@@ -315,7 +315,7 @@ final class RedisLibrary {
         run().caller.told((flags & REPL_AOF) != 0, (flags & REPL_REPLICA) != 0);
     }
 
-    private static void log(LuaCall call) {
+    private static void log(Engine engine, LuaCall call) {
         if (call.count() < 2) {
             throw error("redis.log() requires two arguments or more.");
         }
@@ -334,7 +334,7 @@ final class RedisLibrary {
                 line.append(line.isEmpty() ? "" : " ").append(call.string(i));
             }
         }
-        LOG.log(LEVELS[level], line.toString());
+        LOG.log(LEVELS[level], engine.log().prefix() + line);
     }
 
     private static @Nullable LuaString text(LuaCall call) {

@@ -144,8 +144,9 @@ final class ScriptMachine {
      * The machine has met an error that it does not know. That costs the script, and nobody else, for a machine holds
      * nothing of the node's data. It stands in the log; gives what the client is told.
      */
-    static String failed(String script, RuntimeException error) {
-        Warnings.log(LOG, Level.WARNING, "Internal error in the Lua interpreter while running ", script, "", error);
+    static String failed(Engine engine, String script, RuntimeException error) {
+        String problem = engine.log().prefix() + "Internal error in the Lua interpreter while running ";
+        Warnings.log(LOG, Level.WARNING, problem, script, "", error);
         return "Script stopped by an internal error. Check server logs.";
     }
 

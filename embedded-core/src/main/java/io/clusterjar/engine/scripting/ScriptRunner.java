@@ -226,7 +226,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
             }
             LuaError.Place place = on.lua.place();
             on.lua.reset();
-            run.error = on.handled(RedisError.of(ScriptMachine.failed(run.script.name(), unforeseen)), place);
+            run.error = on.handled(RedisError.of(ScriptMachine.failed(engine, run.script.name(), unforeseen)), place);
         } finally {
             if (ended) {
                 current = null;

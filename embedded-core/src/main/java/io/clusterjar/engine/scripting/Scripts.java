@@ -176,7 +176,7 @@ public final class Scripts {
         byte[] source = args.copy(word);
         Script script = cache.named(Sha1.hex(source, 0, source.length));
         if (script == null) {
-            script = compile(machine(), source);
+            script = compile(engine, machine(), source);
             cache.add(script);
             count();
         }
@@ -184,7 +184,7 @@ public final class Scripts {
         return script;
     }
 
-    static Script compile(ScriptMachine machine, byte[] source) {
+    static Script compile(Engine engine, ScriptMachine machine, byte[] source) {
         Shebang shebang = Shebang.of(source, 0, source.length);
         try {
             return new Script(
@@ -197,7 +197,7 @@ public final class Scripts {
         } catch (RuntimeException unforeseen) {
             String name = Sha1.hex(source, 0, source.length);
             throw new CommandError(
-                    "ERR Error compiling script (new function): " + ScriptMachine.failed(name, unforeseen));
+                    "ERR Error compiling script (new function): " + ScriptMachine.failed(engine, name, unforeseen));
         }
     }
 }

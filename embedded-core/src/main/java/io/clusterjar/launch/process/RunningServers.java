@@ -2,6 +2,7 @@ package io.clusterjar.launch.process;
 
 import io.clusterjar.base.Bytes;
 import io.clusterjar.config.ConfigKey;
+import io.clusterjar.config.ConfigNames;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.launch.Place;
 import io.clusterjar.launch.process.NotAllowedException.Reason;
@@ -232,14 +233,21 @@ public final class RunningServers extends Servers {
             if (!there.equals(value)) {
                 throw new NotAllowedException(
                         Reason.SETTINGS,
-                        "The test needs " + name + "=" + value + ", but " + server + " has "
-                                + (there.isEmpty() ? "no value" : there));
+                        "The test needs " + name + "=" + printable(name, value) + ", but " + server + " has "
+                                + (there.isEmpty() ? "no value" : printable(name, there)));
             }
         });
         if (!wanted.users().isEmpty()) {
             throw new NotAllowedException(
-                    Reason.SETTINGS, "The test needs user=" + wanted.users().get(0) + " on " + server);
+                    Reason.SETTINGS,
+                    "The test needs user=" + wanted.users().get(0).split(" ", 2)[0] + " on " + server);
         }
+    }
+
+    /** Keeps passwords out of messages, which end up in build logs. */
+    private static String printable(String name, String value) {
+        ConfigKey key = ConfigNames.find(name);
+        return key != null && key.sensitive() ? "(redacted)" : value;
     }
 
     /** Tells a server what a test wants of it. */
@@ -249,7 +257,8 @@ public final class RunningServers extends Servers {
                 talk.ask("CONFIG", "SET", name, wanted.asWritten(name));
             } catch (UncheckedIOException e) {
                 throw new NotAllowedException(
-                        Reason.UNFIT, "Cannot set " + name + "=" + value + " on " + server + ": " + e.getMessage());
+                        Reason.UNFIT,
+                        "Cannot set " + name + "=" + printable(name, value) + " on " + server + ": " + e.getMessage());
             }
         });
         wanted.users().forEach(user -> {

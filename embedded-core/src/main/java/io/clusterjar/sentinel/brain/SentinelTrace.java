@@ -1,11 +1,17 @@
 package io.clusterjar.sentinel.brain;
 
+import io.clusterjar.base.NodeLog;
 import java.util.List;
 
 /** Hears what a sentinel decides. */
 public interface SentinelTrace {
     /** Hears nothing. */
     SentinelTrace NONE = new SentinelTrace() {};
+
+    /** Returns the log for lines that are not Sentinel events. */
+    default NodeLog nodeLog() {
+        return new NodeLog() {};
+    }
 
     /** Clients are told {@code type}: {@code message}. */
     default void onSentinelEvent(String type, String message) {}

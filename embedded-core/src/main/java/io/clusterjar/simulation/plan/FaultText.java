@@ -140,7 +140,7 @@ public final class FaultText {
         FAILOVER(words -> new Order.Failover(
                 words.selector(0), words.oneOf(Order.Failover.Mode.class, "mode", Order.Failover.Mode.AGREED))),
         CONFIG(Words::setting),
-        MOVE(words -> new Order.Move(words.selector(0), Math.toIntExact(words.number("from")))),
+        MOVE(words -> new Order.Move(words.selector(0), words.integer("from"))),
         WIPE(words -> new Order.Wipe(words.selector(0)));
 
         private final Function<Words, FaultSpec> reader;
@@ -209,6 +209,14 @@ public final class FaultText {
             } catch (NumberFormatException e) {
                 throw new IllegalArgumentException("fault=" + text + ": " + name + "= must be a number", e);
             }
+        }
+
+        int integer(String name) {
+            long value = number(name);
+            if (value != (int) value) {
+                throw new IllegalArgumentException("fault=" + text + ": " + name + "=" + value + " is out of range");
+            }
+            return (int) value;
         }
 
         long numberOr(String name, long preset) {

@@ -53,6 +53,13 @@ class FaultPlanTest {
     }
 
     @Test
+    void shouldRejectANumberThatOverflows() {
+        assertThatThrownBy(() -> FaultPlan.parse("@1+1 move node-1 from=99999999999"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("from=99999999999 is out of range");
+    }
+
+    @Test
     void shouldReadAPlanAsPeopleWriteIt() {
         assertThat(FaultPlan.parse("""
                 # the first rack; it comes back
