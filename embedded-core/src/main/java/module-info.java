@@ -23,9 +23,6 @@ module io.clusterjar.core {
             io.clusterjar.chronicle;
     exports io.clusterjar.persistence to
             io.clusterjar.chronicle;
-    exports io.clusterjar.time to
-            io.clusterjar.junit5,
-            io.clusterjar.spring;
     exports io.clusterjar.integration to
             io.clusterjar.junit5,
             io.clusterjar.spring;

@@ -279,7 +279,10 @@ public final class Await {
         /** Waits until a running node other than {@code old} is the master, and returns that node. */
         public ClusterNode isNot(ClusterNode old) {
             ClusterNode.requireIn(deployment, "old", old);
-            return found("the " + subject + " to change from " + old.name(), node -> node != old);
+            boolean hasReplicas =
+                    deployment.nodes().stream().anyMatch(node -> !node.member().beginsAsMaster());
+            String hint = hasReplicas ? "" : ". No node was started as a replica; a failover needs replicas = 1";
+            return found("the " + subject + " to change from " + old.name() + hint, node -> node != old);
         }
 
         /** Waits until {@code node} is the master, and returns it. */

@@ -92,7 +92,8 @@ public final class EmbeddedCluster extends RedisDeployment {
         ClusterNode master = masterOf(key);
         List<ClusterNode> replicas = replicasOf(master);
         if (replicas.isEmpty()) {
-            throw new ClusterjarException(master + " has no running replica\n" + describe());
+            throw new ClusterjarException(
+                    master + " has no running replica. Restart one, or configure replicas = 1\n" + describe());
         }
         return replicas.get(0);
     }

@@ -67,7 +67,7 @@ class PackagePagesTest {
     @Test
     void shouldLiveThroughTwentySeeds() {
         Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1))
-                .faults(FaultMix.standard()) // partitions, crashes, wrong clocks, bad disks: others for each seed
+                .faults(FaultMix.standard()) // partitions, crashes, clock and disk faults
                 .workload(run -> run.thread("shop", () -> {
                     SimulatedClient client = run.client("shop");
                     for (int order = 1; !run.isOver(); order++) {
@@ -82,7 +82,7 @@ class PackagePagesTest {
                 .invariants(Invariants.all())
                 .seeds("1..20")
                 .run()
-                .assertPassed(); // or tells the seed, the faults and the last events of what broke
+                .assertPassed(); // a failure reports the seed, the faults and the last events
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.clusterjar.integration;
 
+import io.clusterjar.time.Durations;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -58,5 +59,10 @@ public final class AttributeText {
             }
         }
         return parameters;
+    }
+
+    /** Formats a duration for a message, for example {@code 60s}. */
+    public static String format(Duration duration) {
+        return Durations.format(duration);
     }
 }

@@ -13,15 +13,15 @@ public final class Durations {
     public static String format(Duration duration) {
         if (duration.isNegative()) {
             // Duration.negated() overflows for the most negative value.
-            return duration.getSeconds() == Long.MIN_VALUE ? seconds(duration) : "-" + format(duration.negated());
+            return duration.toSeconds() == Long.MIN_VALUE ? seconds(duration) : "-" + format(duration.negated());
         }
-        if (duration.getSeconds() == 0 && !duration.isZero()) {
-            return plain(BigDecimal.valueOf(duration.getNano(), 6)) + "ms";
+        if (duration.toSeconds() == 0 && !duration.isZero()) {
+            return plain(BigDecimal.valueOf(duration.toNanosPart(), 6)) + "ms";
         }
         if (duration.compareTo(MAX_IN_SECONDS) <= 0) {
             return seconds(duration);
         }
-        Duration rest = Duration.ofSeconds(duration.toSecondsPart(), duration.getNano());
+        Duration rest = Duration.ofSeconds(duration.toSecondsPart(), duration.toNanosPart());
         return part(duration.toDays(), "d")
                 + part(duration.toHoursPart(), "h")
                 + part(duration.toMinutesPart(), "m")
@@ -38,7 +38,7 @@ public final class Durations {
     }
 
     private static String seconds(Duration duration) {
-        return plain(BigDecimal.valueOf(duration.getSeconds()).add(BigDecimal.valueOf(duration.getNano(), 9))) + "s";
+        return plain(BigDecimal.valueOf(duration.toSeconds()).add(BigDecimal.valueOf(duration.toNanosPart(), 9))) + "s";
     }
 
     private static String plain(BigDecimal number) {

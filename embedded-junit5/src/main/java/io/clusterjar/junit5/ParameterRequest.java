@@ -124,7 +124,8 @@ final class ParameterRequest {
     private static ClusterNode firstReplica(EmbeddedSentinel redis, String master) {
         return redis.replicasOf(redis.masterNamed(master)).stream()
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException(master + " has no running replica"));
+                .orElseThrow(() -> new IllegalStateException(
+                        master + " has no running replica. Restart one, or configure replicas = 1"));
     }
 
     SentinelNode sentinel(EmbeddedSentinel redis) {

@@ -1,11 +1,11 @@
 package io.clusterjar.junit5;
 
 import io.clusterjar.check.InvariantViolation;
+import io.clusterjar.integration.AttributeText;
 import io.clusterjar.simulation.PreparedRun;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Simulation;
-import io.clusterjar.time.Durations;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,21 +86,18 @@ final class SeedPlayer implements ParameterResolver, InvocationInterceptor {
         }
     }
 
-    /** Returns the shrunk failure or a hint on how to shrink it. Empty if there are fewer than two faults. */
+    /** Returns the shrunk failure, if shrinking is enabled and there are at least two faults. */
     private String least(SeedResult result, Throwable failure, Method method, ExtensionContext context) {
         int faults = result.plan().steps().size();
-        if (faults < 2) {
+        if (faults < 2 || !SeedShrinker.isWanted(context)) {
             return "";
-        }
-        if (!SeedShrinker.isWanted(context)) {
-            return "to shrink the " + faults + " faults, run with -D" + SeedShrinker.PARAMETER + "=true\n";
         }
         shrinker = new SeedShrinker(context, method);
         return shrinker.least(request.simulation(), result, failure) + "before shrinking:\n";
     }
 
     /** Unwraps exceptions thrown by the test's own code. */
-    private static Throwable cause(InvariantViolation violation) {
+    static Throwable cause(InvariantViolation violation) {
         Throwable cause = violation.getCause();
         return cause != null && violation.invariant().equals(WORKLOAD)
                 ? cause
@@ -112,7 +109,7 @@ final class SeedPlayer implements ParameterResolver, InvocationInterceptor {
         StringBuilder out = new StringBuilder();
         out.append("seed ").append(result.seed());
         out.append(" failed after ")
-                .append(Durations.format(result.violatedAt()))
+                .append(AttributeText.format(result.violatedAt()))
                 .append("; reproduce with -D");
         out.append(
                         result.hasFaultsOfItsSeed()
@@ -125,6 +122,10 @@ final class SeedPlayer implements ParameterResolver, InvocationInterceptor {
         result.plan()
                 .steps()
                 .forEach(step -> out.append("  fault ").append(step).append('\n'));
+        int faults = result.plan().steps().size();
+        if (faults >= 2 && !SeedShrinker.isWanted(context)) {
+            out.append("to shrink the " + faults + " faults, run with -D" + SeedShrinker.PARAMETER + "=true\n");
+        }
         out.append(prepared.run().cluster().describe());
         out.append(TimelineReport.ofSeed(prepared.run().cluster().timeline(), result.seed(), failure, context));
         return out.toString();

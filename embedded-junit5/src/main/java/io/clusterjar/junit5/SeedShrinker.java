@@ -1,10 +1,10 @@
 package io.clusterjar.junit5;
 
+import io.clusterjar.integration.AttributeText;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SeedResult;
 import io.clusterjar.simulation.Shrunk;
 import io.clusterjar.simulation.Simulation;
-import io.clusterjar.time.Durations;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -60,7 +60,10 @@ final class SeedShrinker {
                     .shrink(result);
             return describe(shrunk)
                     + TimelineReport.ofLeast(
-                            shrunk.simulation().timelineOf(shrunk.after()), result.seed(), failure, context);
+                            shrunk.simulation().timelineOf(shrunk.after()),
+                            result.seed(),
+                            SeedPlayer.cause(shrunk.after().violation().orElseThrow()),
+                            context);
         } catch (IllegalArgumentException e) {
             return "cannot shrink, because the failure does not recur when only the test method is rerun: "
                     + e.getMessage() + "\n";
@@ -75,7 +78,7 @@ final class SeedShrinker {
         StringBuilder out = new StringBuilder();
         out.append("shrunk in ").append(shrunk.runs()).append(" runs from ");
         out.append(shrunk.before().plan().steps().size()).append(" faults to those below; fails after ");
-        out.append(Durations.format(least.violatedAt())).append("; reproduce with -D");
+        out.append(AttributeText.format(least.violatedAt())).append("; reproduce with -D");
         out.append(SimulatedSeeds.REPLAY_PARAMETER)
                 .append(" set to\n")
                 .append(least.replayLine())

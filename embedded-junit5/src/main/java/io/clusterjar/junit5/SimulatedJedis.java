@@ -3,9 +3,9 @@ package io.clusterjar.junit5;
 import io.clusterjar.ClientView;
 import io.clusterjar.ClusterNode;
 import io.clusterjar.EmbeddedCluster;
+import io.clusterjar.integration.AttributeText;
 import io.clusterjar.simulation.Run;
 import io.clusterjar.simulation.SimulatedThread;
-import io.clusterjar.time.Durations;
 import java.time.Duration;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -155,10 +155,10 @@ public final class SimulatedJedis {
 
     private static void check(String name, Duration value) {
         if (value.isNegative()) {
-            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must not be negative");
+            throw new IllegalArgumentException(name + "=" + AttributeText.format(value) + " must not be negative");
         }
         if (value.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(name + "=" + Durations.format(value) + " must be at most 50 years");
+            throw new IllegalArgumentException(name + "=" + AttributeText.format(value) + " must be at most 50 years");
         }
     }
 

@@ -20,12 +20,14 @@ final class TimelineReport {
 
     /** Reports a simulation run. The file name depends on the seed, not on the invocation number. */
     static String ofSeed(Timeline timeline, long seed, Throwable failure, ExtensionContext context) {
-        return of(timeline, failure, context, methodName(context) + "-seed-" + seed);
+        boolean isReplay =
+                SimulatedSeeds.told(context, SimulatedSeeds.REPLAY_PARAMETER).isPresent();
+        return of(timeline, failure, context, methodName(context) + "-seed-" + seed + (isReplay ? "-replay" : ""));
     }
 
     /** Reports a shrunk run. */
     static String ofLeast(Timeline timeline, long seed, Throwable failure, ExtensionContext context) {
-        return of(timeline, failure, context, methodName(context) + "-seed-" + seed + "-least");
+        return of(timeline, failure, context, methodName(context) + "-seed-" + seed + "-shrunk");
     }
 
     private static String of(Timeline timeline, Throwable failure, ExtensionContext context, String file) {

@@ -19,15 +19,15 @@ class VisitsTest {
     @SimulatedCluster(replicas = 1, faults = "standard", seeds = "1..20", duration = "5m")
     void shouldNeverCountMoreVisitsThanThereWere(Run run, RedisClusterClient jedis) {
         int visits = 0;
-        while (!run.isOver()) { // five minutes of cluster time, with faults that the seed draws
+        while (!run.isOver()) { // five minutes of virtual time, with faults generated from the seed
             try {
-                jedis.sadd("visits", "visit " + visits++); // plain blocking code, and a real client
+                jedis.sadd("visits", "visit " + visits++); // an ordinary blocking Jedis call
             } catch (JedisException e) {
                 run.reached("visit-refused");
             }
             run.sleep(Duration.ofSeconds(1));
         }
-        run.cluster().await().fastForward().clusterOk(); // the faults are over: it heals
+        run.cluster().await().fastForward().clusterOk(); // all faults have ended
         assertTrue(jedis.scard("visits") <= visits);
     }
 

@@ -32,7 +32,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     private static final long MUCH_BYTES = 16 << 20;
 
     /** So long a paused script is hurried on for somebody who can't wait for his turn. */
-    private static final long HURRY_NS = 1_000_000_000;
+    private static final long HURRY_NS = 2_000_000_000;
 
     private static final String KILLED = "Script killed by user with SCRIPT KILL...";
     /** So long a debugged script runs before it is stopped, where no other limit is set. */
