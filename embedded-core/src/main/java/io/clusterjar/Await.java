@@ -281,7 +281,7 @@ public final class Await {
             ClusterNode.requireIn(deployment, "old", old);
             boolean hasReplicas =
                     deployment.nodes().stream().anyMatch(node -> !node.member().beginsAsMaster());
-            String hint = hasReplicas ? "" : ". No node was started as a replica; a failover needs replicas = 1";
+            String hint = hasReplicas ? "" : ". There is no replica to promote; configure replicas = 1";
             return found("the " + subject + " to change from " + old.name() + hint, node -> node != old);
         }
 

@@ -50,6 +50,18 @@ class NodesDownAwaitTest {
     }
 
     @Test
+    void shouldMentionMissingReplicasWhenAFailoverTimesOut() {
+        try (EmbeddedCluster cluster = EmbeddedCluster.builder().startStepped(1)) {
+            ClusterNode master = cluster.masterOf("k");
+            master.crash();
+
+            assertThatThrownBy(() -> cluster.await().masterOf("k").isNot(master))
+                    .isInstanceOf(AwaitTimeoutException.class)
+                    .hasMessageContaining("There is no replica to promote");
+        }
+    }
+
+    @Test
     void shouldReportNeitherOkNorLinkedWhenNodeIsDown() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().replicas(1).startStepped(1)) {
             ClusterNode replica = redis.node(1);
