@@ -218,7 +218,7 @@ public final class EmbeddedCluster extends RedisDeployment {
      */
     public ReshardProgress rebalance(Map<ClusterNode, Double> weights, Consumer<ReshardProgress> listener) {
         Objects.requireNonNull(weights, "weights");
-        Objects.requireNonNull(listener, "hears");
+        Objects.requireNonNull(listener, "listener");
         requireOurs("rebalance()");
         return new Operator(this).rebalance(weights, listener);
     }
