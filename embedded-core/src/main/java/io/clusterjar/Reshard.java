@@ -72,9 +72,9 @@ public final class Reshard {
     }
 
     /** Returns a copy that calls a listener after each slot, on the thread that calls {@link #to(ClusterNode)}. */
-    public Reshard onProgress(Consumer<ReshardProgress> hears) {
-        Objects.requireNonNull(hears, "hears");
-        return new Reshard(cluster, slots, count, sources, hears);
+    public Reshard onProgress(Consumer<ReshardProgress> listener) {
+        Objects.requireNonNull(listener, "listener");
+        return new Reshard(cluster, slots, count, sources, listener);
     }
 
     /**
