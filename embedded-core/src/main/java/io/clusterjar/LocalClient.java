@@ -38,7 +38,7 @@ public final class LocalClient implements AutoCloseable {
     private final ClusterNode[] owners;
     private @Nullable Requests requests;
 
-    /** Creates a client of one node, or of the whole cluster if {@code only} is null. */
+    /** Creates a client of one node, or of the whole cluster if {@code fixedNode} is null. */
     LocalClient(RedisDeployment deployment, @Nullable ServerNode only) {
         this(deployment, only, new LocalLinks(deployment.launcher()));
     }

@@ -23,7 +23,7 @@ public final class SentinelNode extends ServerNode {
         super(deployment, member);
     }
 
-    /** Queries the sentinel's state machine, or returns {@code otherwise} if the sentinel is down. */
+    /** Queries the sentinel's state machine, or returns {@code fallback} if the sentinel is down. */
     private <T extends @Nullable Object> T ask(Function<SentinelBrain, T> question, T otherwise) {
         return deployment()
                 .look(() -> member().state() == Member.State.DOWN

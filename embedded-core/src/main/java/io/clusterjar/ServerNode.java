@@ -34,7 +34,7 @@ public abstract sealed class ServerNode implements Endpoint permits ClusterNode,
         this.disk = new NodeDisk(deployment, this);
     }
 
-    /** Creates the public handle for a member. */
+    /** Creates the public handle for a managed node. */
     static ServerNode at(RedisDeployment deployment, Member member) {
         return switch (member.kind()) {
             case REDIS, PROCESS, EXTERNAL -> new ClusterNode(deployment, member);

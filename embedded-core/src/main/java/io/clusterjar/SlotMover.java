@@ -241,7 +241,7 @@ final class SlotMover implements AutoCloseable {
         }
     }
 
-    /** Sends {@code CLUSTER SETSLOT}; {@code how} holds the arguments after the slot. */
+    /** Sends {@code CLUSTER SETSLOT}; {@code options} holds the arguments after the slot. */
     static void setSlot(ClusterNode node, int slot, String... how) {
         String[] words = Stream.concat(Stream.of("CLUSTER", "SETSLOT", Integer.toString(slot)), Stream.of(how))
                 .toArray(String[]::new);

@@ -21,7 +21,7 @@ final class Returns {
         this.scene = scene;
     }
 
-    /** Adds newly detected successions to {@code known}. Called after each change. */
+    /** Adds newly detected successions to the list. Called after each change. */
     void look(List<Living> nodes, List<Succession> known) {
         for (Living living : nodes) {
             taken.merge(living.name(), living.node().inside().takenEpoch(), Math::max);

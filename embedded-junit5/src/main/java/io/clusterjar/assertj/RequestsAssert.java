@@ -30,7 +30,7 @@ public class RequestsAssert extends AbstractAssert<RequestsAssert, Journal> {
         super(actual, RequestsAssert.class);
     }
 
-    /** Selects requests or, if {@code ofCalls} is true, calls made by transactions and scripts. */
+    /** Selects requests or, if {@code selectCalls} is true, calls made by transactions and scripts. */
     RequestsAssert about(RequestPattern which, boolean ofCalls, Predicate<JournalEntry> within, String whoDidWhat) {
         pattern = which;
         told = which;

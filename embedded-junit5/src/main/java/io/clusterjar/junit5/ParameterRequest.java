@@ -87,7 +87,7 @@ final class ParameterRequest {
         return source;
     }
 
-    /** Returns the cluster, or throws an exception that names {@code what} and {@code remedy}. */
+    /** Returns the cluster, or throws an exception that names {@code feature} and {@code remedy}. */
     EmbeddedCluster cluster(String what, String remedy) {
         if (deployment() instanceof EmbeddedCluster cluster) {
             return cluster;

@@ -17,7 +17,7 @@ final class ClusterClients {
 
     private ClusterClients() {}
 
-    /** Returns a client that never retries, so that the story shows every failure. */
+    /** Returns a client that never retries, so that the output shows every failure. */
     static RedisClusterClient impatient(List<String> addresses) {
         return client(addresses, 1, SOCKET_TIMEOUT_MS);
     }

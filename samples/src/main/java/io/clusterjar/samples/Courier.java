@@ -36,7 +36,7 @@ final class Courier implements AutoCloseable {
     private final String target;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "courier");
-    /** The last logged error, used to suppress repeats. Accessed only by the courier thread. */
+    /** The last logged error, used to suppress repeats. Accessed only by the forwarder thread. */
     private String told = "";
 
     Courier(LocalClient box, HostAndPort centre, String target) {

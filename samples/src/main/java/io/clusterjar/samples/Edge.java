@@ -17,10 +17,10 @@ final class Edge {
     private Edge() {}
 
     /**
-     * Replicates from {@code centre} and serves local clients until {@code interrupted} is counted down or the JVM
+     * Replicates from {@code server} and serves local clients until {@code interrupted} is counted down or the JVM
      * exits.
      *
-     * @param directory the data directory; its last element is the name of the box
+     * @param directory the data directory; its last element identifies this store
      */
     static void serve(Path directory, HostAndPort centre, PrintStream out, CountDownLatch interrupted) {
         String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
@@ -56,7 +56,7 @@ final class Edge {
         }
     }
 
-    /** Prints each change of the link state. Returns false if the shutdown hook has closed the box. */
+    /** Prints each change of the link state. Returns false if the shutdown hook has closed the store. */
     private static boolean watchLink(EdgeBox box, HostAndPort centre, PrintStream out, CountDownLatch interrupted)
             throws InterruptedException {
         String last = "";

@@ -28,9 +28,9 @@ final class EdgeBox implements AutoCloseable {
     private final Courier courier;
 
     /**
-     * Opens the data in {@code directory} and starts replicating from {@code centre}.
+     * Opens the data in {@code directory} and starts replicating from {@code server}.
      *
-     * @param name a name that is unique among all boxes
+     * @param name a name that is unique among all edge stores
      */
     EdgeBox(Path directory, String name, HostAndPort centre) {
         copy = EmbeddedRedis.builder()

@@ -46,7 +46,7 @@ final class Graduate {
 
     private Graduate() {}
 
-    /** Runs the story. Returns true if the result is as expected. */
+    /** Runs the demo. Returns true if the result is as expected. */
     static boolean tell(String binary, PrintStream out) {
         out.printf(
                 "GRADUATE. Shows a live migration from an embedded cluster to real servers.%n"

@@ -13,7 +13,7 @@ public final class Main {
     /** Exit status: the sample ended as expected. */
     static final int OK = 0;
 
-    /** Exit status: a story had an unexpected result. */
+    /** Exit status: a demo had an unexpected result. */
     static final int UNEXPECTED = 1;
 
     /** Exit status: the command line is invalid, or the sample could not start. */

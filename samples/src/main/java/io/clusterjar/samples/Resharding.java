@@ -38,7 +38,7 @@ final class Resharding {
 
     private Resharding() {}
 
-    /** Runs the story. Returns true if the result is as expected. */
+    /** Runs the demo. Returns true if the result is as expected. */
     static boolean tell(PrintStream out) {
         out.printf(
                 "RESHARDING. Shows that a cluster client keeps working during a slot migration.%n"

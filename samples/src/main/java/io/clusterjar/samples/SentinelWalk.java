@@ -14,7 +14,7 @@ final class SentinelWalk {
 
     private SentinelWalk() {}
 
-    /** Runs the story. Returns true if the other two nodes end up as replicas of the new master. */
+    /** Runs the demo. Returns true if the other two nodes end up as replicas of the new master. */
     static boolean tell(PrintStream out) {
         out.println("SENTINEL. Shows how sentinels detect a crashed master, elect a leader and promote a replica.");
         out.println("One master has two replicas. Three sentinels use a quorum of 2 and a down-after period of 5s.");

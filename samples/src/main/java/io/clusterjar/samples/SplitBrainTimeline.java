@@ -47,7 +47,7 @@ final class SplitBrainTimeline {
         keys = new OrderKeys(old);
     }
 
-    /** Runs the story and writes the page. Returns true if the result is as expected. */
+    /** Runs the demo and writes the page. Returns true if the result is as expected. */
     static boolean tell(Path page, PrintStream out) {
         out.println("TIMELINE. Shows a split brain in virtual time: node-2 is isolated for 30s while client-a");
         out.println("writes to it. Each column is a node (M master, r replica), followed by the active faults.");

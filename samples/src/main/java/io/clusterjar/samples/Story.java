@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/** Prints the steps of a story, each with the elapsed cluster time. */
+/** Prints the steps of a demo, each with the elapsed cluster time. */
 final class Story {
     static final String UNEXPECTED = "  UNEXPECTED RESULT: this run did not behave as Redis should.";
 
@@ -22,7 +22,7 @@ final class Story {
         begin = clock.now();
     }
 
-    /** Returns the cluster time since the story began. */
+    /** Returns the cluster time since the demo began. */
     Duration elapsed() {
         return Duration.between(begin, clock.now());
     }

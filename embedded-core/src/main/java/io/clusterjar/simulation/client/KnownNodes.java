@@ -25,7 +25,7 @@ final class KnownNodes {
         if (deployment instanceof EmbeddedRedis redis) {
             nodes.add(new Address(redis.initialMaster().host(), redis.port())); // standalone has no discovery
         } else if (deployment instanceof EmbeddedSentinel) {
-            nodes.add(addressOf(deployment.node(0))); // updated by askSentinels()
+            nodes.add(addressOf(deployment.node(0))); // updated by refreshFromSentinels()
         } else {
             deployment.nodes().forEach(node -> nodes.add(addressOf(node)));
             learnAll();

@@ -62,7 +62,7 @@ final class Faults {
         return ofEach(spec, Sides.servers(servers, deployment), concerned, act);
     }
 
-    /** Like {@code ofEach}, but skips sentinels. */
+    /** Like {@code injectEach}, but skips sentinels. */
     static Fault ofEachNode(
             FaultSpec spec,
             Selector nodes,
