@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Attributes of annotations that can only be texts, and what they mean. */
+/** Parsers for annotation attributes that must be strings. */
 public final class AttributeText {
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|h)");
 
     private AttributeText() {}
 
     /**
-     * The duration that {@code text} names, as in {@code "500ms"}, {@code "15s"}, {@code "5m"} or {@code "1h"}.
+     * Parses a duration such as {@code "500ms"}, {@code "15s"}, {@code "5m"} or {@code "1h"}.
      *
-     * @param name of the attribute, for the message
-     * @throws IllegalArgumentException when it names none
+     * @param name the attribute name, for the error message
+     * @throws IllegalArgumentException if the text is not a duration
      */
     public static Duration duration(String name, String text) {
         Matcher matcher = DURATION.matcher(text.strip());
@@ -36,11 +36,10 @@ public final class AttributeText {
     }
 
     /**
-     * Parameters of Redis, each as {@code "name=value"}; blanks around both are left out, and names are in lower case,
-     * whatever they were in. Only {@code user} and {@code rename-command} may come several times: a line of the value for
-     * each.
+     * Parses Redis parameters of the form {@code "name=value"}. Trims both parts and converts names to lower case. Only
+     * {@code user} and {@code rename-command} may repeat; their values are joined with line feeds.
      *
-     * @throws IllegalArgumentException when a line is not of that form, or a name comes twice
+     * @throws IllegalArgumentException if a line is malformed or another name repeats
      */
     public static Map<String, String> parameters(String attribute, String[] lines) {
         Map<String, String> parameters = new LinkedHashMap<>();

@@ -14,53 +14,50 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an annotation says of a deployment. Two that are equal start deployments that cannot be told apart, as long as
- * their customizers do the same each time.
+ * A deployment declared by an annotation. Equal declarations start equivalent deployments, provided that their
+ * customizers are deterministic.
  */
 public sealed interface DeclaredDeployment {
     /**
-     * Checks all values that can be checked without starting something or asking a customizer.
+     * Validates the attributes without starting nodes or running customizers.
      *
-     * @throws IllegalArgumentException when one cannot be; the message names the attribute
+     * @throws IllegalArgumentException if an attribute is invalid; the message names it
      */
     void check();
 
-    /** What is said of its nodes. */
     DeclaredNodes nodes();
 
-    /** Classes that have a word in it. */
     List<? extends Class<?>> customizers();
 
     /**
-     * Whether it can be started at any time: asking nobody, on ports that nobody else can want, and on servers of its own,
-     * which no test uses meanwhile.
+     * Returns true if the deployment can be started at any time: it has no customizers, fixed ports or external
+     * servers.
      */
     default boolean isIndependent() {
         return nodes().ports().isEmpty() && customizers().isEmpty() && !nodes().areExternal();
     }
 
     /**
-     * Starts what is declared.
+     * Starts the deployment.
      *
-     * @param maker makes the customizers
-     * @throws IllegalArgumentException when a value cannot be; the message names it
+     * @throws IllegalArgumentException if an attribute is invalid; the message names it
      */
     RedisDeployment start(Maker maker);
 
     /**
-     * Makes objects of classes that annotations name. Frameworks have their own ways into classes that are not public.
+     * Instantiates customizers with their no-argument constructors. Each framework has its own access to non-public
+     * classes.
      */
     @FunctionalInterface
     interface Maker {
-        /** A new object, by the constructor without arguments. */
         <T> T make(Class<T> type);
     }
 
     /**
      * A cluster.
      *
-     * @param replicas of each master
-     * @param nodeTimeout null for what the configuration says
+     * @param replicas the number per master
+     * @param nodeTimeout null to use the configured value
      */
     record Cluster(
             int masters,
@@ -70,9 +67,8 @@ public sealed interface DeclaredDeployment {
             List<Class<? extends DeploymentCustomizer<EmbeddedClusterBuilder>>> customizers)
             implements DeclaredDeployment {
         /**
-         * Reads attributes as annotations have them.
-         *
-         * @param nodeTimeout as {@link AttributeText#duration} reads it, or empty
+         * Parses annotation attributes. {@code nodeTimeout} is empty or in the format of
+         * {@link AttributeText#duration}.
          */
         public static Cluster of(
                 int masters,
@@ -84,7 +80,7 @@ public sealed interface DeclaredDeployment {
             return new Cluster(masters, replicas, timeout, nodes, List.of(customizers));
         }
 
-        /** Told everything but by the customizers. */
+        /** Returns the builder before customizers are applied. */
         private EmbeddedClusterBuilder plain() {
             checkReplicas(replicas);
             EmbeddedClusterBuilder builder =
@@ -98,7 +94,7 @@ public sealed interface DeclaredDeployment {
             plain();
         }
 
-        /** The builder, told everything. */
+        /** Returns the builder with customizers applied. */
         public EmbeddedClusterBuilder builder(Maker maker) {
             return customized(plain(), customizers, maker);
         }
@@ -109,13 +105,12 @@ public sealed interface DeclaredDeployment {
         }
     }
 
-    /** One master with cluster mode off, and its replicas. */
+    /** A standalone master and its replicas. */
     record Standalone(
             int replicas,
             DeclaredNodes nodes,
             List<Class<? extends DeploymentCustomizer<EmbeddedRedisBuilder>>> customizers)
             implements DeclaredDeployment {
-        /** Reads attributes as annotations have them. */
         public static Standalone of(
                 int replicas,
                 DeclaredNodes nodes,
@@ -141,13 +136,12 @@ public sealed interface DeclaredDeployment {
         }
     }
 
-    /** Masters, their replicas, and sentinels. */
+    /** A Sentinel deployment. */
     record Sentinels(
             DeclaredSentinels sentinels,
             DeclaredNodes nodes,
             List<Class<? extends DeploymentCustomizer<EmbeddedSentinelBuilder>>> customizers)
             implements DeclaredDeployment {
-        /** Reads attributes as annotations have them. */
         public static Sentinels of(
                 DeclaredSentinels sentinels,
                 DeclaredNodes nodes,

@@ -9,15 +9,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What annotations say of the nodes of a cluster and of a standalone deployment alike.
+ * The node attributes that all deployment annotations share.
  *
- * @param minReplicasToWrite how many replicas must have answered lately for a master to take writes
- * @param config parameters of every node, names in lower case
- * @param password of every node; empty for none, or for what {@code config} says
- * @param ports none, the first, or one for each node
- * @param journal whether requests are written down from the start
- * @param tls whether clients come by TLS
- * @param engine what the nodes are made of; null for what the system property says
+ * @param config the parameters of every node, with lower-case names
+ * @param password empty for none, or to use the one in {@code config}
+ * @param ports empty, the first port, or one port per node
+ * @param journal true to record requests from the start
+ * @param engine null to use the system property
  */
 public record DeclaredNodes(
         int minReplicasToWrite,
@@ -29,13 +27,12 @@ public record DeclaredNodes(
         @Nullable NodeEngine engine) {
     private static final String PASSWORD = "requirepass";
 
-    /** Nodes of which nothing is said. */
     public static final DeclaredNodes PLAIN = new DeclaredNodes(0, Map.of(), "", List.of(), false, false, null);
 
     /**
-     * Reads attributes as annotations have them.
+     * Parses annotation attributes.
      *
-     * @throws IllegalArgumentException when {@code config} cannot be read, or names a password beside {@code password}
+     * @throws IllegalArgumentException if {@code config} is malformed, or both it and {@code password} set a password
      */
     public static DeclaredNodes of(int minReplicasToWrite, String[] config, String password, int[] ports) {
         Map<String, String> parameters = AttributeText.parameters("config", config);
@@ -52,20 +49,18 @@ public record DeclaredNodes(
                 null);
     }
 
-    /** The same, with a journal from the start or without. */
     public DeclaredNodes journal(boolean isKept) {
         return new DeclaredNodes(minReplicasToWrite, config, password, ports, isKept, tls, engine);
     }
 
-    /** The same, for clients that come by TLS or without. */
     public DeclaredNodes tls(boolean isWanted) {
         return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, isWanted, engine);
     }
 
     /**
-     * The same, made of what an attribute says, which names one engine or none.
+     * Returns a copy with the given engine, or with the default if there is none.
      *
-     * @throws IllegalArgumentException when it names several
+     * @throws IllegalArgumentException if several are given
      */
     public DeclaredNodes engine(NodeEngine... wanted) {
         if (wanted.length > 1) {
@@ -76,7 +71,6 @@ public record DeclaredNodes(
         return new DeclaredNodes(minReplicasToWrite, config, password, ports, journal, tls, one);
     }
 
-    /** Whether they run before the deployment, and others may use them. */
     boolean areExternal() {
         return engine == null ? Backstage.isExternalByDefault() : engine == NodeEngine.EXTERNAL;
     }
@@ -86,9 +80,10 @@ public record DeclaredNodes(
             builder.minReplicasToWrite(minReplicasToWrite);
         }
         String configured = config.getOrDefault(PASSWORD, "");
-        String required = password.isEmpty() && !configured.equals("\"\"") ? configured : password; // "" is empty
+        // a quoted empty string means none
+        String required = password.isEmpty() && !configured.equals("\"\"") ? configured : password;
         if (!required.isEmpty()) {
-            builder.password(required); // replicas need it as well, unless config has a masterauth
+            builder.password(required); // also sets masterauth, unless config has one
         }
         if (tls) {
             builder.tls();

@@ -7,15 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What annotations say of sentinels and whom they watch.
+ * The annotation attributes of a Sentinel deployment.
  *
- * @param masters their names
- * @param replicas of each master
- * @param sentinels how many
- * @param quorum how many have to agree that a master is down; 0 for more than half of them
- * @param downAfter after how long a server counts as down; null for what the configuration says
- * @param config options of every sentinel, names in lower case
- * @param port of the first sentinel; 0 to have free ones chosen
+ * @param masters the master names
+ * @param replicas the number per master
+ * @param quorum 0 for a majority of the sentinels
+ * @param downAfter null to use the configured value
+ * @param config the options of every sentinel, with lower-case names
+ * @param port the first sentinel's port; 0 selects free ports
  */
 public record DeclaredSentinels(
         List<String> masters,
@@ -25,11 +24,7 @@ public record DeclaredSentinels(
         @Nullable Duration downAfter,
         Map<String, String> config,
         int port) {
-    /**
-     * Reads attributes as annotations have them.
-     *
-     * @param downAfter as {@link AttributeText#duration} reads it, or empty
-     */
+    /** Parses annotation attributes. {@code downAfter} is empty or in the format of {@link AttributeText#duration}. */
     public static DeclaredSentinels of(
             String[] masters, int replicas, int sentinels, int quorum, String downAfter, String[] config, int port) {
         return new DeclaredSentinels(

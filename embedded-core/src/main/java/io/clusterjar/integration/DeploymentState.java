@@ -3,11 +3,10 @@ package io.clusterjar.integration;
 import java.util.Arrays;
 
 /**
- * How the deployment stood when a test failed. Never thrown: it hangs, suppressed, on what the test failed with, and so
- * is shown wherever that one's stack trace is.
+ * The state of a deployment at a test failure. Never thrown: it is attached to the failure as a suppressed exception,
+ * so that it appears in the stack trace.
  */
 public final class DeploymentState extends RuntimeException {
-    /** How its message begins. */
     public static final String TITLE = "Redis state at test failure:";
 
     /** The heading of the state in the messages of the AssertJ assertions, which contain no timeline. */
@@ -15,17 +14,16 @@ public final class DeploymentState extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With this description. */
     public DeploymentState(String description) {
         super(text(description), null, false, false);
     }
 
-    /** The same for the message of a failed assertion. */
+    /** Returns the description with its heading, for use in an assertion message. */
     public static String text(String description) {
         return TITLE + "\n" + description;
     }
 
-    /** Whether a failure tells it already, in its message or as a suppressed one. */
+    /** Returns true if the failure already includes the state, in its message or as a suppressed exception. */
     public static boolean isToldBy(Throwable failure) {
         return String.valueOf(failure.getMessage()).contains(TITLE)
                 || Arrays.stream(failure.getSuppressed()).anyMatch(DeploymentState.class::isInstance);

@@ -5,21 +5,22 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A test that failed, and what a timeline tells of it.
+ * A failed test, for which a timeline report is written.
  *
- * @param type its class, if it has one
- * @param name what a reader calls it
- * @param file the name of its page, without an extension; characters that a file system may refuse are replaced, and a
- *     long name is cut; a number at its end then keeps it apart from others
+ * @param type the test class, if any
+ * @param name the display name
+ * @param file the report's file name without extension; unsafe characters are replaced and long names are truncated,
+ *     with a hash appended for uniqueness
  */
 public record FailedTest(@Nullable Class<?> type, String name, String file) {
     private static final int MAX_MARK_CHARS = 300;
     private static final int MAX_NAME_CHARS = 120;
 
     /**
-     * Marks the failure in the timeline, writes the page, and tells the story.
+     * Marks the failure in the timeline, writes the HTML report and returns the text timeline.
      *
-     * @param directory where pages go: {@link Timeline#NOWHERE}, or empty for {@link Timeline#reportDirectory(Class)}
+     * @param directory the report directory, {@link Timeline#NOWHERE}, or empty for
+     *     {@link Timeline#reportDirectory(Class)}
      */
     public String story(Timeline timeline, Throwable failure, String directory) {
         String mark = name + ": " + failure;

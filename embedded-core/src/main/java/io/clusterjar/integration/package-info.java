@@ -1,8 +1,7 @@
 /**
- * What annotations of a test framework say of a deployment, read in one way: the modules for JUnit and Spring stand on
- * it, and so may those for others. Tests have no use for it.
- *
- * <p>It knows the public front only, and no framework.
+ * Annotation handling shared by the JUnit and Spring modules; not intended for tests.
+ * {@link io.clusterjar.integration.DeclaredDeployment} starts the deployment that an annotation declares. Must depend
+ * only on the public API, and on no test framework.
  */
 @NullMarked
 package io.clusterjar.integration;

@@ -2,17 +2,14 @@ package io.clusterjar.proxy;
 
 import io.clusterjar.net.CloseCause;
 
-/** Why a connection to a server ended, in Linux' words. */
+/** The reason why a server connection closed, with Linux's error text. */
 public enum Loss {
-    /** The server closed it in order. */
+    /** The server closed the connection cleanly. */
     CLOSED("unknown"),
-    /** The server reset it. */
     RESET("Connection reset by peer"),
-    /** Nobody listens. */
     REFUSED("Connection refused"),
-    /** The server did not answer in time. */
     TIMED_OUT("Connection timed out"),
-    /** What came from the server was no reply. */
+    /** The server sent an invalid or unexpected reply. */
     NONSENSE("Invalid argument");
 
     private final String text;
@@ -21,7 +18,7 @@ public enum Loss {
         this.text = text;
     }
 
-    /** What {@code strerror} says. */
+    /** Returns the {@code strerror} text. */
     public String text() {
         return text;
     }

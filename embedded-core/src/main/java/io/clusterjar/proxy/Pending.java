@@ -1,22 +1,16 @@
 package io.clusterjar.proxy;
 
-/** Something that was sent to a server, which owes a reply. */
+/** A request that has been sent to a server and awaits its reply. */
 public abstract class Pending {
-    /** When it was sent, in nanoseconds; 0 where nobody counts. */
+    /** Send time, or 0 if the connection has no timeout. */
     long sentNs;
-    /** What was sent, in bytes. */
     int requestBytes;
 
-    /** Nothing was sent yet. */
     protected Pending() {}
 
-    /**
-     * Its reply came.
-     *
-     * @param buffer holds it during the call only
-     */
+    /** Handles the reply. {@code buffer} is valid only during the call. */
     public abstract void onReply(byte[] buffer, int offset, int length);
 
-    /** Its connection ended before the reply came. */
+    /** Called if the connection closes before the reply arrives. */
     public abstract void onLost(Loss loss);
 }

@@ -12,24 +12,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a server: requests go out as they come, also those of different clients, and each reply belongs to
- * the first that has none. Used on its owner's thread.
+ * A pipelined server connection that several clients may share. Replies are matched to requests in FIFO order. Used
+ * only on the proxy's thread.
  */
 public final class Upstream implements StreamHandler {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /** Hears what becomes of connections. */
+    /** Receives connection events. */
     public interface Owner {
-        /** It is made; what was sent before goes out now. */
+        /** Called when the connection is established and queued requests are sent. */
         void onOpen(Upstream link);
 
-        /** So many bytes came. */
         void onBytes(Upstream link, int count);
 
-        /** It has ended; what it owed hears of it next. */
+        /** Called when the connection closes, before its pending requests fail. */
         void onEnd(Upstream link, Loss loss);
 
-        /** Looks at a reply before who waits for one gets it; whether it was none, as a message of a channel. */
+        /** Inspects a reply before it is matched to a request. Returns true to consume it, as for a Pub/Sub message. */
         default boolean takes(Upstream link, byte[] buffer, int offset, int length) {
             return false;
         }
@@ -47,10 +46,10 @@ public final class Upstream implements StreamHandler {
     private boolean ended;
 
     /**
-     * Begins to connect.
+     * Starts to connect.
      *
-     * @param dial opens a stream whose handler is what it is given
-     * @param timeoutMs how long a reply may take, the time to connect included; 0 or less: for ever
+     * @param dial opens a stream with the given handler
+     * @param timeoutMs the reply timeout, including the time to connect; 0 or less for none
      */
     public Upstream(NodePorts ports, Function<StreamHandler, Stream> dial, Owner owner, long timeoutMs) {
         this.ports = ports;
@@ -60,37 +59,32 @@ public final class Upstream implements StreamHandler {
         this.stream = dial.apply(this);
     }
 
-    /** What it goes over. */
     public Stream stream() {
         return stream;
     }
 
-    /** Whether it is made and has not ended. */
     public boolean isOpen() {
         return open && !ended;
     }
 
-    /** Whether it has ended. */
     public boolean hasEnded() {
         return ended;
     }
 
-    /** What the next reply is for; null when it owes none. */
+    /** Returns the oldest pending request, or null. */
     public @Nullable Pending next() {
         return owed.peek();
     }
 
-    /** How many replies it owes. */
     public int owed() {
         return owed.size();
     }
 
-    /** How many bytes of requests it owes replies to. */
     public long owedBytes() {
         return owedBytes;
     }
 
-    /** Sends a request, now or as soon as the connection is made; {@code pending} gets its reply. */
+    /** Sends a request, or queues it until the connection is established. */
     public void send(Pending pending, byte[] buffer, int offset, int length) {
         if (timeoutMs > 0) {
             pending.sentNs = ports.clock().monotonicNs();
@@ -118,7 +112,7 @@ public final class Upstream implements StreamHandler {
         }
     }
 
-    /** Gives it up. */
+    /** Closes the connection immediately and fails the pending requests. */
     public void end(Loss loss) {
         if (!ended) {
             stream.closeNow();
@@ -127,8 +121,8 @@ public final class Upstream implements StreamHandler {
     }
 
     /**
-     * Ends it because its deployment begins anew: who still waits hears so, and nothing that is on its way, swallowed by
-     * a black hole or not, arrives in the next life.
+     * Resets the connection when the deployment is reset, and fails the pending requests. Data in flight is discarded,
+     * even if black-holed, so that it cannot arrive after the reset.
      */
     public void abort() {
         if (!ended) {
@@ -137,7 +131,7 @@ public final class Upstream implements StreamHandler {
         }
     }
 
-    /** Closes it in order; nobody hears any more. */
+    /** Closes the connection cleanly, without callbacks. */
     public void close() {
         if (!ended) {
             ended = true;

@@ -1,6 +1,6 @@
 /**
- * What proxies have in common: connections to servers over which the requests of many clients go, as bytes that nobody
- * makes anything of.
+ * Code shared by the proxies. An {@link io.clusterjar.proxy.Upstream} multiplexes the requests of many clients over one
+ * server connection, as opaque bytes. Must not depend on a specific proxy.
  */
 @NullMarked
 package io.clusterjar.proxy;

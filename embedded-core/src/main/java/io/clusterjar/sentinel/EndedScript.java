@@ -2,11 +2,7 @@ package io.clusterjar.sentinel;
 
 import io.clusterjar.sentinel.brain.ScriptProcess;
 
-/**
- * A script that has no process any more.
- *
- * @param exitCode what it ended with
- */
+/** A script that has already exited. */
 public record EndedScript(int exitCode) implements ScriptProcess {
     @Override
     public long pid() {
@@ -20,6 +16,6 @@ public record EndedScript(int exitCode) implements ScriptProcess {
 
     @Override
     public void kill() {
-        // there is nothing left
+        // already exited
     }
 }

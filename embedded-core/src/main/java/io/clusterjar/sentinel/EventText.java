@@ -4,11 +4,10 @@ import io.clusterjar.net.Address;
 import io.clusterjar.sentinel.brain.InstanceAddress;
 import java.util.function.UnaryOperator;
 
-/** Messages about instances, in which an address is a host followed by a port. */
+/** Translates the {@code host port} pairs in Sentinel event messages. */
 final class EventText {
     private EventText() {}
 
-    /** The message with all addresses as {@code seen} gives them. */
     static String translate(String message, UnaryOperator<Address> seen) {
         String[] words = message.split(" ", -1);
         boolean changed = false;

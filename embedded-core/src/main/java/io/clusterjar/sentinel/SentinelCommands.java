@@ -25,8 +25,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code SENTINEL}, and what a sentinel says to commands that nodes know as well
- * (<a href="https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#sentinel-api">its API</a>).
+ * Handlers of the <a
+ * href="https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#sentinel-api">Sentinel API</a>.
  */
 final class SentinelCommands implements CommandGroup {
     private final SentinelServer server;
@@ -89,7 +89,7 @@ final class SentinelCommands implements CommandGroup {
         return master;
     }
 
-    // ---- what others answer as well
+    // ---- commands shared with data nodes
 
     private CallOutcome role(Reply reply) {
         reply.array(2);
@@ -124,9 +124,9 @@ final class SentinelCommands implements CommandGroup {
         return call.noReply();
     }
 
-    // ---- questions
+    // ---- queries
 
-    /** The address as the client reaches it: one behind a view of its own has other ports. */
+    /** Replies with the master's address, translated for the caller's client view. */
     private CallOutcome address(Call call, @Nullable MonitoredMaster master) {
         if (master == null) {
             return call.reply().nullArray();
@@ -166,7 +166,9 @@ final class SentinelCommands implements CommandGroup {
         return reply.done();
     }
 
-    /** Whom a replica follows, as the client reaches it: the host stands behind its name {@code at}, then the port. */
+    /**
+     * Returns a replica's master address, translated for the caller. {@code at} is the index of {@code master-host}.
+     */
     private static Address followed(Call call, List<String> facts, int at) {
         Address told = new Address(facts.get(at + 1), Integer.parseInt(facts.get(at + 3)));
         return EngineCall.of(call).connection().translate(told);
@@ -201,7 +203,7 @@ final class SentinelCommands implements CommandGroup {
         throw new CommandError("NOQUORUM " + quorum.usable() + " usable Sentinels. " + String.join(". ", reasons));
     }
 
-    // ---- orders
+    // ---- administration
 
     private CallOutcome saved(Reply reply) {
         if (!server.save()) {

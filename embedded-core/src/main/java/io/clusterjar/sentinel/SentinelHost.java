@@ -5,7 +5,7 @@ import io.clusterjar.node.NodeLife;
 import io.clusterjar.persistence.Disk;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a sentinel's commands its process ID and its ACL file, which is looked up in the same way as a node's. */
+/** Provides a sentinel's process ID and its ACL file, which is looked up in the same way as a data node's. */
 record SentinelHost(NodeLife life, Disk disk) implements ServerHost {
     @Override
     public long processId() {

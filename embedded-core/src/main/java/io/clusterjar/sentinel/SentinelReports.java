@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** What a sentinel reports at length: {@code INFO}, the INFO of others that it has kept, its scripts. */
+/** Builds the replies to {@code INFO}, {@code SENTINEL INFO-CACHE} and {@code SENTINEL PENDING-SCRIPTS}. */
 final class SentinelReports {
     private static final List<String> SECTIONS = List.of("server", "clients", "stats", "cpu");
     private static final String OWN_SECTION = "sentinel";
@@ -29,9 +29,8 @@ final class SentinelReports {
         this.server = server;
     }
 
-    // ---- INFO
 
-    /** The text for the sections that are asked for; all that a sentinel has when none is named. */
+    /** Returns the requested sections, or all sections if none is named. */
     String info(EngineCall call) {
         Args args = call.args();
         boolean all = args.count() == 1;
@@ -79,7 +78,6 @@ final class SentinelReports {
         out.append(name).append(':').append(value).append("\r\n");
     }
 
-    // ---- SENTINEL INFO-CACHE
 
     CallOutcome infoCache(Call call) {
         Collection<MonitoredMaster> masters = server.brain().masters();
@@ -114,7 +112,6 @@ final class SentinelReports {
         }
     }
 
-    // ---- SENTINEL PENDING-SCRIPTS
 
     CallOutcome scripts(Call call) {
         List<Scripts.Job> jobs = server.brain().scripts().jobs();

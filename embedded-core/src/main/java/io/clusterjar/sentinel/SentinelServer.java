@@ -38,11 +38,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One sentinel put together: an engine that knows a sentinel's commands only, its brain, and the file that it must not
- * lose. Used on its own thread, or while it stands still.
+ * A sentinel: an engine restricted to Sentinel commands, the state machine and the configuration file. Accessed only on
+ * the node's thread or at a safepoint.
  */
 public final class SentinelServer implements Resident {
-    /** The channel on which sentinels meet. */
     static final String HELLO_CHANNEL = "__sentinel__:hello";
 
     private static final String FILE = "sentinel.conf";
@@ -58,14 +57,13 @@ public final class SentinelServer implements Resident {
     private final EngineCommands commands;
     private final ClientDoors doors;
     private final RandomSource random;
-    /** Where it keeps what it must not lose, on its disk. */
     private final String fileName;
 
     private SentinelBrain brain;
-    /** Where its subscribers believe the masters, by their names, when it has begun anew. */
+    /** Master addresses before the last reset, by name. Subscribers get {@code +switch-master} if one has changed. */
     private final Map<String, InstanceAddress> before = new HashMap<>();
 
-    /** The file as it was at the start. A rewrite keeps its encoding and its line ends. */
+    /** The file as read at start-up. A rewrite preserves its encoding and line endings. */
     private final ConfigSource source;
     /** The current text of the file, one char per byte. */
     private String file;
@@ -73,17 +71,12 @@ public final class SentinelServer implements Resident {
     private Timers.@Nullable Timer timer;
 
     /**
-     * A sentinel that listens, but does nothing before {@link #start()}. It goes on with what is in its file, if there is
-     * one.
+     * Binds the listeners and loads the configuration file, if it exists. Monitoring begins with {@link #start()}.
      *
-     * @param ports what it sees of the world
-     * @param config its parameters; with a path of a configuration file, its own is the one of that name on its disk
-     * @param address where its clients connect; port 0 lets the network choose
-     * @param trace hears what it decides
-     * @param life what it can do to itself
-     * @param surroundings what else it has of its machine
-     * @throws UncheckedIOException when a port is taken
-     * @throws IllegalArgumentException when there is a line in its file that makes no sense
+     * @param config the parameters; of a configuration file path, only the file name is used, on the node's disk
+     * @param address the client address; port 0 selects a free port
+     * @throws UncheckedIOException if a port is in use
+     * @throws IllegalArgumentException if the file contains an invalid directive
      */
     public SentinelServer(
             NodePorts ports,
@@ -98,8 +91,8 @@ public final class SentinelServer implements Resident {
     /**
      * Creates a sentinel whose directives may also come from included files and the command line.
      *
-     * @param directives the words after {@code sentinel} of every such line, one char per byte; null to take those of
-     *     the sentinel's file
+     * @param directives the arguments of each {@code sentinel} line, one char per byte; null to read the sentinel's
+     *     file
      */
     public SentinelServer(
             NodePorts ports,
@@ -145,14 +138,15 @@ public final class SentinelServer implements Resident {
         return new SentinelBrain(id.toString(), new Actions(), trace, random, config::has);
     }
 
-    // ---- life
+    // ---- lifecycle
 
     /**
-     * Watches masters that are elsewhere than before, or for the first time. Others that are in its file it watches on.
+     * Monitors new or relocated masters, in addition to the other masters in the file. Lines omit the {@code sentinel}
+     * keyword.
      *
-     * @param whom lines without {@code sentinel}: masters to monitor, and which replicas and sentinels are known
-     * @param options further lines, which count more than those of its file
-     * @throws IllegalArgumentException when there is a line that makes no sense
+     * @param whom directives for the masters and their known replicas and sentinels
+     * @param options further directives, which override those in the file
+     * @throws IllegalArgumentException if a directive is invalid
      */
     public void adopt(List<String> whom, List<String> options) {
         List<List<String>> lines = new ArrayList<>();
@@ -168,16 +162,15 @@ public final class SentinelServer implements Resident {
     }
 
     /**
-     * Is told more than its file says.
+     * Applies additional directives, given without the {@code sentinel} keyword.
      *
-     * @param lines without {@code sentinel}
-     * @throws IllegalArgumentException when there is a line that makes no sense
+     * @throws IllegalArgumentException if a directive is invalid
      */
     public void tell(List<String> lines) {
         brain.options().file().read(lines.stream().map(SentinelConf::words).toList());
     }
 
-    /** Whether it has a file, of this life or an earlier one. */
+    /** Returns true if this or an earlier incarnation has saved a configuration file. */
     public boolean remembers() {
         return !file.isEmpty();
     }
@@ -207,7 +200,7 @@ public final class SentinelServer implements Resident {
                 .publish(Bytes.latin1(type), client -> Bytes.latin1(EventText.translate(message, client::translate)));
     }
 
-    /** Another period each time: so sentinels that began together do not go on in step for ever. */
+    /** Runs the timer with a random period, so that sentinels that start together do not stay in lockstep. */
     private void tick() {
         brain.onTimer();
         timer = ports.timers().after(1000 / (MIN_HZ + random.nextInt(MIN_HZ)), this::tick);
@@ -232,7 +225,7 @@ public final class SentinelServer implements Resident {
 
     @Override
     public void prepareToEnd() {
-        // its file is always as it has to be
+        // the configuration is saved on every change
     }
 
     @Override
@@ -269,9 +262,8 @@ public final class SentinelServer implements Resident {
         life.exit();
     }
 
-    // ---- its file
 
-    /** Writes what it was told and what it must not forget; false when that cannot be, which is in the log. */
+    /** Saves the configuration and state. Logs the error and returns false on failure. */
     boolean save() {
         List<String> users = config.text(ConfigKey.ACLFILE).isEmpty()
                 ? engine.access().users().all().stream().map(User::toString).toList()
@@ -288,7 +280,6 @@ public final class SentinelServer implements Resident {
         }
     }
 
-    // ---- who talks to it
 
     @Override
     public Address address() {
@@ -300,7 +291,7 @@ public final class SentinelServer implements Resident {
         return new LocalStream(address(), doors.acceptor());
     }
 
-    /** Runs a command as for a client that may everything; the reply as RESP2 bytes. */
+    /** Executes a command as a superuser and returns the RESP2 reply. */
     public byte[] execute(Args words) {
         return engine.execute(0, words);
     }
@@ -310,17 +301,15 @@ public final class SentinelServer implements Resident {
         return new DryRun(engine);
     }
 
-    /** The commands that it knows, subcommands after their containers. */
     public List<CommandSpec> commands() {
         return engine.commands().specs();
     }
 
-    /** What it knows and believes. */
     public SentinelBrain brain() {
         return brain;
     }
 
-    /** How {@code client} is told of an address: one behind a view of its own finds it elsewhere. */
+    /** Translates an address for the client view of {@code client}. */
     Address shown(InstanceAddress address, Connection client) {
         return client.translate(new Address(brain.shown(address), address.port()));
     }
@@ -333,7 +322,6 @@ public final class SentinelServer implements Resident {
         return commands.info().text(sections, asker);
     }
 
-    /** The brain's hands. */
     private final class Actions implements SentinelActions {
         @Override
         public long nowMs() {
@@ -392,7 +380,7 @@ public final class SentinelServer implements Resident {
             return surroundings.run(told);
         }
 
-        /** The text that bytes mean, of which the brain has a char each. */
+        /** Decodes the state machine's one-char-per-byte text as UTF-8. */
         private static String ofMachine(String bytes) {
             return Bytes.fromUtf8(Bytes.latin1(bytes));
         }

@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code SENTINEL SET}, {@code CONFIG} and {@code DEBUG}: what operators change while a sentinel runs. */
+/** Handlers of {@code SENTINEL SET}, {@code SENTINEL CONFIG} and {@code SENTINEL DEBUG}. */
 final class SentinelSettings {
     private static final String LOGLEVEL = "loglevel";
 
@@ -36,7 +36,7 @@ final class SentinelSettings {
         return reply.ok();
     }
 
-    /** What comes before a mistake is set, and written. */
+    /** Applies options in order. Those before an invalid option stay applied and are saved. */
     CallOutcome set(Call call, MonitoredMaster master) {
         List<String> words = new ArrayList<>();
         for (int i = 3; i < call.args().count(); i++) {
@@ -50,7 +50,6 @@ final class SentinelSettings {
         return saved(call.reply());
     }
 
-    // ---- SENTINEL DEBUG
 
     CallOutcome debug(Call call) {
         Args args = call.args();
@@ -79,7 +78,6 @@ final class SentinelSettings {
         return reply.ok();
     }
 
-    // ---- SENTINEL CONFIG
 
     CallOutcome config(Call call) {
         Args args = call.args();
@@ -125,7 +123,7 @@ final class SentinelSettings {
         return null;
     }
 
-    /** All or nothing. */
+    /** Applies all options, or none if one is invalid. */
     private CallOutcome configSet(Call call) {
         Args args = call.args();
         Map<String, String> wanted = new LinkedHashMap<>();

@@ -12,7 +12,7 @@ import io.clusterjar.sentinel.brain.Wire;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A connection to another server, over the node's network. */
+/** A sentinel's outgoing connection over the node's network. */
 final class SentinelWire implements Wire, RespLink.Owner {
     private final Runnable onEnd;
     private final RespLink link;

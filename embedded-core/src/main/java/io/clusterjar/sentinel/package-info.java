@@ -1,6 +1,7 @@
 /**
- * One sentinel put together: its brain, its links to others, its commands and its file. Sees the world through its ports
- * only.
+ * A Sentinel server. {@link io.clusterjar.sentinel.SentinelServer} connects the state machine to its commands,
+ * configuration file and links. Must perform I/O only through the node's ports and
+ * {@link io.clusterjar.sentinel.Surroundings}.
  */
 @NullMarked
 package io.clusterjar.sentinel;

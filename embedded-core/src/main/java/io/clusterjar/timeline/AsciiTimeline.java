@@ -10,9 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recording as text: time goes down, a column a node ({@code M} master, {@code r} replica, {@code z} paused,
- * {@code .} down, {@code -} unknown), then the numbers of the faults in force, then what happened. What several nodes
- * do within a second is one line.
+ * Renders a recording as text. Each line has the time, one column per node ({@code M} master, {@code r} replica,
+ * {@code z} paused, {@code .} down, {@code -} unknown), the numbers of the active faults and the event. Equal events of
+ * several nodes within a second share a line.
  *
  * <pre>
  *               1 2 3 4 5 6
@@ -21,10 +21,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class AsciiTimeline {
-    /** How many lines are told, the last ones. */
+    /** Only this many of the latest lines are shown. */
     public static final int MAX_LINES = 80;
 
-    /** The least width. */
     public static final int MIN_WIDTH = 40;
 
     private static final int MAX_COLUMNS = 64;
@@ -43,10 +42,10 @@ public final class AsciiTimeline {
     private final Map<RowKey, Row> open = new LinkedHashMap<>();
     private final Map<TimelineLane, Row> lastOperation = new LinkedHashMap<>();
 
-    /** What makes events one line. */
+    /** Events with equal keys are merged into one line. */
     private record RowKey(EventKind kind, @Nullable TimelineLane other, long a, String text) {}
 
-    /** Above so many nodes suspicions of all others are one line. */
+    /** Above this number of nodes, suspicions of different nodes share a line. */
     private static final int MAX_OTHERS = 12;
 
     private static final class Row {
@@ -72,11 +71,7 @@ public final class AsciiTimeline {
         }
     }
 
-    /**
-     * The text.
-     *
-     * @param width most columns, {@value #MIN_WIDTH} or more
-     */
+    /** Renders the recording in at most {@code width} columns, which must be at least {@value #MIN_WIDTH}. */
     public static String of(Recording recording, int width) {
         if (width < MIN_WIDTH) {
             throw new IllegalArgumentException("width=" + width + " must be at least " + MIN_WIDTH);
@@ -112,7 +107,7 @@ public final class AsciiTimeline {
         };
     }
 
-    /** An operation that went well is not told, and the next that does not is news again. */
+    /** Hides successful operations. The next failure after one starts a new line. */
     private boolean isWorthALine(Event operation) {
         boolean worth = operation.b() != 0;
         if (!worth && operation.lane() != null) {
@@ -152,7 +147,7 @@ public final class AsciiTimeline {
         }
     }
 
-    /** The number that a line says, if it says one that all of its nodes have to share. */
+    /** Returns the number that must be equal for events to share a line. */
     private static long number(Event event) {
         return switch (event.kind()) {
             case ROLE -> event.a() == 1 ? event.b() : -1;
@@ -170,7 +165,7 @@ public final class AsciiTimeline {
         };
     }
 
-    /** Whether something else has happened to the node in between: what it comes back to is news. */
+    /** Returns true if the row already contains the node, whose state must therefore have changed in between. */
     private static boolean isAgain(Event event, Row row) {
         return switch (event.kind().group()) {
             case LIFE, STATE, REPLICATION, CLOCK -> row.lanes.contains(event.lane());
@@ -178,7 +173,7 @@ public final class AsciiTimeline {
         };
     }
 
-    /** A client that is told the same again is not worth another line. */
+    /** Counts a repeat of the client's previous outcome instead of adding a line. */
     private boolean repeats(Event event) {
         Row last = event.lane() == null ? null : lastOperation.get(event.lane());
         if (last == null || last.first.b() != event.b() || !outcome(last.first).equals(outcome(event))) {
@@ -193,7 +188,7 @@ public final class AsciiTimeline {
         return text.substring(text.indexOf(" -> ") + 1);
     }
 
-    /** The last line, if it says the same of the same lane and others. */
+    /** Returns the last row if it has the same kind and lane and differs only in the target node. */
     private @Nullable Row sameSubject(Event event) {
         if (!isAboutAnother(event.kind()) || rows.isEmpty()) {
             return null;
@@ -247,7 +242,7 @@ public final class AsciiTimeline {
         return out.toString();
     }
 
-    /** The number that each node's name ends with, read from top to bottom. */
+    /** Writes the number at the end of each node's name vertically. */
     private void header(StringBuilder out) {
         List<String> numbers = states.keySet().stream()
                 .map(lane -> lane.name().replaceAll("^.*?(\\d{0,3})$", "$1"))

@@ -3,17 +3,12 @@ package io.clusterjar.timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened, as readers see it.
+ * A recorded event. {@link EventKind} defines the meaning of {@code a}, {@code b}, {@code c} and {@code text}.
  *
- * @param number its place among all events of the recording, from 0
- * @param atNs nanoseconds since the recording began
- * @param kind what
- * @param lane to whom, or by whom; null when it concerns the deployment as a whole
- * @param other the other one, or null
- * @param a first number of its kind
- * @param b second number
- * @param c third number
- * @param text its text, empty when it has none
+ * @param number the sequence number, from 0
+ * @param atNs the time since the start of the recording
+ * @param lane the subject; null for the whole deployment
+ * @param other the second party, or null
  */
 public record Event(
         long number,
@@ -25,7 +20,7 @@ public record Event(
         long b,
         long c,
         String text) {
-    /** Its numbers by their place in {@link EventKind#numbers()}. */
+    /** Returns the number at {@code index} in {@link EventKind#numbers()}. */
     public long value(int index) {
         return switch (index) {
             case 0 -> a;
@@ -35,12 +30,10 @@ public record Event(
         };
     }
 
-    /** The name of its lane, empty when it has none. */
     public String laneName() {
         return lane == null ? "" : lane.name();
     }
 
-    /** The name of the other lane, empty when it has none. */
     public String otherName() {
         return other == null ? "" : other.name();
     }

@@ -4,145 +4,121 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What can happen. The name in lower case with hyphens is {@code kind} in JSON; {@link #group()} is what readers filter
- * by; the numbers of an event have the names that the constant gives, in order, and its text the name
- * {@link #textField()}.
+ * The types of timeline events. Each constant declares its group and the JSON names of its text and numbers. Its own
+ * name, in lower case with hyphens, is the JSON {@code kind}.
  */
 public enum EventKind {
-    /** A node's process began; {@code text} is its address. */
     STARTED(Group.LIFE, "address"),
-    /** It ended in order. */
     STOPPED(Group.LIFE, ""),
-    /** It was killed. */
     CRASHED(Group.LIFE, ""),
-    /** It failed by an error of its own; {@code why}. */
+    /** The node stopped because of an internal error. */
     FAILED(Group.LIFE, "why"),
-    /** It stands still. */
     PAUSED(Group.LIFE, ""),
-    /** It goes on. */
     RESUMED(Group.LIFE, ""),
 
     /**
-     * A node's role changed in its own eyes: {@code master} is 1 or 0, {@code epoch} its configEpoch, {@code other}
-     * whom it follows.
+     * The node's own role changed. {@code master} is 1 or 0, {@code epoch} is its configEpoch and {@code other} its
+     * master.
      */
     ROLE(Group.ROLE, "", "master", "epoch"),
-    /** The slots that a node holds itself for the owner of: ranges, {@code count} and {@code epoch}. */
+    /** The slot ranges that the node claims. */
     SLOTS(Group.SLOTS, "slots", "count", "epoch"),
-    /** A node's configEpoch or the greatest epoch that it has seen changed. */
+    /** The node's configEpoch or currentEpoch changed. */
     EPOCH(Group.EPOCH, "", "configEpoch", "currentEpoch"),
-    /** A node learned that {@code count} slots are {@code other}'s. */
+    /** The node learned that {@code other} owns {@code count} slots. */
     SLOTS_SEEN(Group.SLOTS, "", "count", "epoch"),
-    /** A node was told to follow {@code other}. */
+    /** The node was configured to replicate from {@code other}. */
     REPLICA_OF(Group.ROLE, ""),
 
-    /** A node flags {@code other} PFAIL. */
+    /** The node marked {@code other} as PFAIL. */
     SUSPECTED(Group.SUSPICION, ""),
-    /** A node flags {@code other} FAIL; {@code byQuorum} is 1 when it found the majority itself. */
+    /** The node marked {@code other} as FAIL. {@code byQuorum} is 1 if it counted the majority itself. */
     FAIL(Group.SUSPICION, "", "byQuorum"),
-    /** A node flags {@code other} no more. */
+    /** The node cleared the failure flags of {@code other}. */
     RECOVERED(Group.SUSPICION, ""),
-    /** {@code cluster_state} in a node's eyes: {@code ok} is 1 or 0. */
+    /** The node's {@code cluster_state} changed. {@code ok} is 1 or 0. */
     STATE(Group.STATE, "", "ok"),
 
-    /** A replica will stand for election in {@code delayMs}. */
+    /** A replica will start an election in {@code delayMs}. */
     ELECTION_SCHEDULED(Group.ELECTION, "", "delayMs", "rank", "offset"),
-    /** A replica asks for votes. */
+    /** A replica requested votes. */
     ELECTION_ASKED(Group.ELECTION, "", "epoch", "rank", "offset"),
-    /** A replica stands for no election; {@code why}. */
+    /** A replica cannot start an election. */
     ELECTION_BARRED(Group.ELECTION, "why"),
     /** A master voted for {@code other}. */
     VOTE_GRANTED(Group.ELECTION, "", "epoch"),
-    /** A master did not vote for {@code other}; {@code why}. */
+    /** A master denied {@code other} its vote. */
     VOTE_REFUSED(Group.ELECTION, "why", "epoch"),
-    /** A replica is elected. */
     ELECTED(Group.ELECTION, "", "epoch", "votes"),
-    /** A sentinel told its subscribers of an {@code event}, in Redis' words. */
+    /** A sentinel published an event, in Redis' format. */
     SENTINEL(Group.ELECTION, "event"),
-    /** A manual failover went a {@code step} on. */
     MANUAL_FAILOVER(Group.ELECTION, "step"),
 
-    /** A replica is in sync with {@code other}: {@code full} is 1 after a snapshot, 0 when it went on where it was. */
+    /**
+     * A replica synchronised with {@code other}. {@code full} is 1 for a full and 0 for a partial resynchronisation.
+     */
     LINK_UP(Group.REPLICATION, "", "full", "offset"),
-    /** A replica lost its link to its master. */
     LINK_DOWN(Group.REPLICATION, "", "offset"),
 
-    /** A fault began; {@code fault} is its number. {@code from}, {@code to} and {@code planes} say where. */
+    /** A fault was injected. The JSON {@code fault} line with the same number lists the affected links. */
     FAULT_BEGUN(Group.FAULT, "what", "fault"),
-    /** It ended, after it had {@code stopped} so many segments and packets. */
+    /** A fault was healed after affecting {@code stopped} segments and packets. */
     FAULT_ENDED(Group.FAULT, "what", "fault", "stopped"),
     /**
-     * A bus packet of note arrived at {@code other}: {@code type} is its name and, of FAIL and UPDATE, the node that it
-     * is about; {@code sent} is when it left, {@code epoch} its sender's currentEpoch.
+     * A significant bus packet reached {@code other}. {@code type} is its name, plus the subject node for FAIL and
+     * UPDATE. {@code sent} is the send time and {@code epoch} the sender's currentEpoch.
      */
     MESSAGE(Group.MESSAGE, "type", "sent", "epoch"),
     /**
-     * Something on the way to {@code other} was stopped by {@code fault}: plane and what. {@code nth} counts those of
-     * this link and fault; packets of note are all told, of others the 1st, 2nd, 4th, 8th and so on.
+     * A fault stopped traffic to {@code other}. {@code nth} counts per link and fault. Significant packets are always
+     * recorded, other traffic only when {@code nth} is a power of two.
      */
     DROP(Group.DROP, "what", "fault", "nth"),
 
     /**
-     * A client's operation ended: {@code began} when it was sent, {@code outcome} 0 done, 1 refused, 2 nobody knows.
+     * A client operation that started at {@code began} completed. {@code outcome} is 0 for success, 1 for failure and 2
+     * for unknown.
      */
     OPERATION(Group.CLIENT, "operation", "began", "outcome"),
-    /** A request of a client to the node {@code other}, with its reply, which was ready after {@code took}. */
+    /** A client request to the node {@code other}, with its reply and duration. */
     REQUEST(Group.CLIENT, "request", "took"),
-    /** Somebody noted something. */
     NOTE(Group.CLIENT, "note"),
 
-    /** A node's wall clock differs from the cluster's time by {@code byMs} from now on. */
+    /** The node's wall clock is now offset from cluster time by {@code byMs}. */
     CLOCK_SKEWED(Group.CLOCK, "", "byMs"),
-    /** A node's clocks run at another {@code rate}. */
+    /** The rate of the node's clocks changed. */
     CLOCK_DRIFTS(Group.CLOCK, "rate"),
-    /** The clock of all is advanced by {@code byMs}. */
     CLOCK_ADVANCED(Group.CLOCK, "", "byMs"),
 
-    /** Something that must not be, such as a failed assertion; {@code other} when a second lane has a part in it. */
+    /** An invariant or assertion failed. {@code other} is set if a second lane is involved. */
     VIOLATION(Group.VIOLATION, "violation"),
-    /** Something about the deployment as a whole. */
     DEPLOYMENT(Group.LIFE, "what");
 
-    /** Which events belong together for a reader. */
+    /** The categories by which events can be filtered. */
     public enum Group {
-        /** Starts and ends. */
         LIFE,
-        /** Masters and replicas. */
         ROLE,
-        /** Owners of slots. */
         SLOTS,
-        /** Epochs. */
         EPOCH,
-        /** PFAIL and FAIL. */
         SUSPICION,
-        /** {@code cluster_state}. */
         STATE,
-        /** Votes. */
         ELECTION,
-        /** Links to masters. */
         REPLICATION,
-        /** What the test broke. */
         FAULT,
-        /** Bus packets. */
         MESSAGE,
-        /** What a fault stopped. */
         DROP,
-        /** Clients. */
         CLIENT,
-        /** Clocks. */
         CLOCK,
-        /** What must not be. */
         VIOLATION;
 
         private final String label = name().toLowerCase(Locale.ROOT);
 
-        /** As it stands in JSON and on the page. */
+        /** Returns the name used in JSON. */
         public String label() {
             return label;
         }
     }
 
-    /** How many numbers an event has at most. */
     static final int NUMBERS = 3;
 
     private final Group group;
@@ -156,27 +132,26 @@ public enum EventKind {
         this.numbers = List.of(numbers);
     }
 
-    /** As it stands in JSON. */
+    /** Returns the name used in JSON. */
     public String label() {
         return label;
     }
 
-    /** What readers filter by. */
     public Group group() {
         return group;
     }
 
-    /** What its text is called; empty when it has none. */
+    /** Returns the JSON name of the text, or an empty string if there is none. */
     public String textField() {
         return textField;
     }
 
-    /** What its numbers are called, in order. */
+    /** Returns the JSON names of the numbers, in order. */
     public List<String> numbers() {
         return numbers;
     }
 
-    /** Whether it tells a state that lasts: the last of them is kept when the ring forgets. */
+    /** Returns true if the event sets a lasting state. The latest such event survives eviction from the ring. */
     boolean isLasting() {
         return switch (group) {
             case LIFE, ROLE, SLOTS, EPOCH, SUSPICION, STATE, REPLICATION, FAULT, CLOCK ->

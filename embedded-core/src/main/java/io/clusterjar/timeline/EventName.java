@@ -2,7 +2,7 @@ package io.clusterjar.timeline;
 
 import java.util.Locale;
 
-/** Names as they stand in JSON. */
+/** Converts enum constants and endpoints to their JSON names. */
 final class EventName {
     private static final String CLIENT = "client:";
 
@@ -12,7 +12,7 @@ final class EventName {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The lane of an endpoint of the network. */
+    /** Returns the lane name of a network endpoint. */
     static String ofEndpoint(String endpoint) {
         return endpoint.startsWith(CLIENT) ? endpoint.substring(CLIENT.length()) : endpoint;
     }

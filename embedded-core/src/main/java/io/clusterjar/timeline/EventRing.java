@@ -5,11 +5,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last events, packed into columns: about 50 bytes each, allocated 512 at a time as they come. When it is full the
- * oldest 512 are forgotten, and whoever wants to keep something of them is told first. Not for use by several threads.
+ * A ring buffer of events, stored by column at about 50 bytes each and allocated in chunks of 512. When it is full, the
+ * oldest chunk is passed to a callback and reused. Not thread-safe.
  */
 final class EventRing {
-    /** Events of one piece. */
     static final int PIECE = 512;
 
     private final int maxPieces;
@@ -34,7 +33,7 @@ final class EventRing {
         }
     }
 
-    /** A ring of at most {@code limit} events, a multiple of {@link #PIECE}. */
+    /** Creates a ring for {@code limit} events, a multiple of {@link #PIECE}. */
     EventRing(int limit, Consumer<Event> forgetting) {
         this.maxPieces = limit / PIECE;
         this.forgetting = forgetting;
@@ -82,7 +81,6 @@ final class EventRing {
         return piece;
     }
 
-    /** How many were forgotten because it was full. */
     long forgotten() {
         return forgotten;
     }
@@ -92,7 +90,7 @@ final class EventRing {
         forgotten = 0;
     }
 
-    /** All, oldest first. */
+    /** Visits the events, oldest first. */
     void forEach(Consumer<Event> consumer) {
         for (Piece piece : pieces) {
             for (int i = 0; i < piece.size; i++) {

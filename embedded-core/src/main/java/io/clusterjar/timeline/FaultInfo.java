@@ -5,16 +5,16 @@ import io.clusterjar.net.virtual.Links;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A fault of the network and what it stopped. Changed under the recorder's lock. */
+/** A network fault with counts of the traffic that it stopped. Guarded by the recorder's lock. */
 final class FaultInfo {
-    /** Links whose counts are kept one by one; those of all others go into the sum only. */
+    /** Limit on per-link counters. Further links count only towards the total. */
     static final int MAX_LINKS = 4096;
 
     final long number;
     final String description;
     final Links links;
     long begunNs;
-    /** When it ended, or -1. */
+    /** -1 while the fault is active. */
     long endedNs = -1;
 
     private final Map<LinkId, long[]> stopped = new LinkedHashMap<>();
@@ -27,7 +27,7 @@ final class FaultInfo {
         this.begunNs = begunNs;
     }
 
-    /** One more was stopped on a link; how many that makes there. */
+    /** Increments and returns the count for a link. */
     long stopped(LinkId link) {
         sum++;
         long[] count = stopped.get(link);

@@ -5,21 +5,17 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/**
- * A recording as one HTML page that needs nothing else: style, script and the recording itself, as JSON Lines, are in
- * it. It opens from a file, without a network.
- */
+/** Renders a recording as a self-contained HTML page that embeds its style, scripts and data, and works offline. */
 public final class HtmlPage {
     private static final String[] SCRIPTS = {"model.js", "draw.js", "ui.js"};
 
     private HtmlPage() {}
 
-    /** The page. */
     public static String of(Recording recording) {
         return of(recording, JsonLines.of(recording));
     }
 
-    /** The page of a recording that is written as JSON Lines already. */
+    /** Renders the page from a recording that has already been converted to JSON Lines. */
     public static String of(Recording recording, String jsonLines) {
         StringBuilder script = new StringBuilder();
         for (String part : SCRIPTS) {

@@ -5,7 +5,7 @@ import io.clusterjar.net.virtual.LinkId;
 import java.util.List;
 import java.util.Map;
 
-/** A recording as JSON Lines, as {@link io.clusterjar.timeline} describes them. */
+/** Renders a recording as JSON Lines, in the format documented by the public {@code Timeline.jsonLines()}. */
 public final class JsonLines {
     private static final int VERSION = 1;
     private static final int BYTES_PER_LINE = 100;
@@ -18,7 +18,7 @@ public final class JsonLines {
         json = new JsonText(out);
     }
 
-    /** The recording in one text; every line ends with a line feed. */
+    /** Returns the text. Every line ends with a line feed. */
     public static String of(Recording recording) {
         JsonLines lines = new JsonLines(recording.events().size());
         lines.head(recording);
@@ -33,7 +33,7 @@ public final class JsonLines {
         json.open().field("kind", "recording").field("version", VERSION).field("name", recording.name());
         Long seed = recording.seed();
         if (seed != null) {
-            json.field("seed", seed.toString()); // a text: JavaScript's numbers are too short for it
+            json.field("seed", seed.toString()); // a string, because JavaScript numbers cannot hold 64 bits
         }
         json.field("startedMs", recording.startedMs())
                 .field("endedAt", recording.endedNs())

@@ -1,6 +1,6 @@
 package io.clusterjar.timeline;
 
-/** Writes JSON by hand: the few forms that a recording needs. */
+/** A minimal JSON writer for recordings. */
 final class JsonText {
     private final StringBuilder out;
     private boolean first = true;
@@ -60,7 +60,7 @@ final class JsonText {
         return this;
     }
 
-    /** Also safe within a script element of HTML, whose end and comments it cannot spell. */
+    /** Writes a string. Angle brackets are escaped, so the output is safe inside an HTML script element. */
     void string(String value) {
         out.append('"');
         for (int i = 0; i < value.length(); i++) {

@@ -1,6 +1,6 @@
 package io.clusterjar.timeline;
 
-/** How a node stands at one moment of a recording that is read from its beginning. */
+/** The state of a node while a recording is replayed from its start. */
 final class LaneState {
     private boolean known;
     private boolean up;
@@ -27,7 +27,7 @@ final class LaneState {
         }
     }
 
-    /** One letter: master, replica, paused, down, unknown. */
+    /** Returns the column symbol for {@link AsciiTimeline}. */
     char letter() {
         if (paused && up) {
             return 'z';

@@ -10,7 +10,7 @@ import io.clusterjar.net.virtual.NetworkObserver;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Tells the recorder of faults, of bus packets that are worth an arrow of their own, and of what faults stop. */
+/** Records network faults, significant bus packets and the traffic that faults stop. */
 public final class PacketWatch implements NetworkObserver {
     private static final int LENGTH_OFFSET = 4;
     private static final int TYPE_OFFSET = 12;
@@ -21,7 +21,6 @@ public final class PacketWatch implements NetworkObserver {
 
     private final Recorder recorder;
 
-    /** Tells {@code recorder}. */
     public PacketWatch(Recorder recorder) {
         this.recorder = recorder;
     }
@@ -46,7 +45,7 @@ public final class PacketWatch implements NetworkObserver {
             }
             int length = intAt(bytes, at + LENGTH_OFFSET);
             if (length < MINIMUM_BYTES) {
-                return; // not a packet: somebody else's bytes on this port
+                return; // not a bus packet: foreign traffic on this port
             }
             at += length;
         }

@@ -19,24 +19,22 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where all that happens in a deployment is written down. Always on: an event costs a few dozen nanoseconds and 50
- * bytes, nothing is allocated before it is needed, and three rings bound what is kept, so that clients' operations and
- * packets cannot displace the story itself. Any thread may record and read.
+ * Records the events of a deployment. Always enabled: an event costs a few dozen nanoseconds and 50 bytes, allocated on
+ * demand. Three separate rings bound the memory, so that client operations and packets cannot evict the main events.
+ * Thread-safe.
  */
 public final class Recorder {
-    /** How many events of nodes, elections and faults are kept. */
+    /** Capacity for node, election and fault events. */
     public static final int MAX_EVENTS = 65_536;
 
-    /** How many packets and drops are kept. */
+    /** Capacity for packets and drops. */
     public static final int MAX_MESSAGES = 16_384;
 
-    /** How many operations of clients are kept. */
     public static final int MAX_OPERATIONS = 16_384;
 
-    /** How many faults are kept; the oldest of those that ended are forgotten. */
+    /** Capacity for faults. The oldest healed ones are evicted. */
     public static final int MAX_FAULTS = 4096;
 
-    /** How many events {@link #lines} tells. */
     public static final int MAX_LINES = 64;
 
     private static final int MAX_PACKET_TYPES = 16;
@@ -60,7 +58,7 @@ public final class Recorder {
     private long number;
     private long faultNumber;
 
-    /** What a lasting event is the state of: of its kind and lane, the last one counts. */
+    /** Identifies a state for which only the latest evicted event is retained. */
     private record StateKey(
             EventKind.Group group,
             @Nullable TimelineLane lane,
@@ -68,10 +66,10 @@ public final class Recorder {
             long fault) {}
 
     /**
-     * An empty recording that begins now.
+     * Starts an empty recording.
      *
      * @param nowNs the deployment's base time
-     * @param epochNs wall time at base time 0, in nanoseconds since 1970, as far as is known now
+     * @param epochNs the current estimate of the wall-clock time at base time 0, since the Unix epoch
      */
     public Recorder(String name, @Nullable Long seed, LongSupplier nowNs, LongSupplier epochNs) {
         this.name = name;
@@ -81,9 +79,9 @@ public final class Recorder {
         this.startNs = nowNs.getAsLong();
     }
 
-    // ---- who
+    // ---- lanes
 
-    /** The lane of that name, made when there is none. */
+    /** Returns the lane with this name, and creates it if necessary. */
     public synchronized TimelineLane lane(String laneName, TimelineLane.Type type) {
         TimelineLane lane = lanes.get(laneName);
         if (lane == null) {
@@ -93,32 +91,29 @@ public final class Recorder {
         return lane;
     }
 
-    /** Says where a node's clients connect. */
     public synchronized void address(TimelineLane lane, Address address) {
         lane.address(address.toString());
         byAddress.put(address.toString(), lane);
     }
 
-    /** Says which id a node has. */
     public synchronized void identify(TimelineLane lane, String id) {
         byId.remove(lane.id(), lane);
         lane.id(id);
         byId.put(id, lane);
     }
 
-    /** The node at an address; a lane outside when it is none of the deployment's. */
+    /** Returns the node at an address, or an external lane if it is not in the deployment. */
     public synchronized TimelineLane laneAt(String address) {
         TimelineLane lane = byAddress.get(address);
         return lane == null ? lane(address, TimelineLane.Type.OUTSIDE) : lane;
     }
 
-    /** The node with an id; a lane outside, named by the id's first digits, when it is none of the deployment's. */
+    /** Returns the node with an ID, or an external lane named after the ID's first digits. */
     public synchronized TimelineLane laneOfId(String id) {
         TimelineLane lane = byId.get(id);
         return lane == null ? lane(id.substring(0, Math.min(8, id.length())), TimelineLane.Type.OUTSIDE) : lane;
     }
 
-    /** The lane of an endpoint of the network. */
     synchronized TimelineLane laneOfEndpoint(String endpoint) {
         TimelineLane lane = lanes.get(endpoint);
         if (lane != null) {
@@ -128,25 +123,21 @@ public final class Recorder {
         return lane(laneName, laneName.equals(endpoint) ? TimelineLane.Type.OUTSIDE : TimelineLane.Type.CLIENT);
     }
 
-    // ---- what
+    // ---- events
 
-    /** Base time now, in nanoseconds since the recording began. */
     public synchronized long sinceStartNs() {
         return nowNs.getAsLong() - startNs;
     }
 
-    /** Records an event without text. */
     public void record(
             EventKind kind, @Nullable TimelineLane lane, @Nullable TimelineLane other, long a, long b, long c) {
         record(kind, lane, other, a, b, c, "");
     }
 
-    /** Records an event without numbers. */
     public void record(EventKind kind, @Nullable TimelineLane lane, @Nullable TimelineLane other, String text) {
         record(kind, lane, other, 0, 0, 0, text);
     }
 
-    /** Records an event that happens now. */
     public synchronized void record(
             EventKind kind,
             @Nullable TimelineLane lane,
@@ -188,7 +179,7 @@ public final class Recorder {
         }
     }
 
-    /** Forgets what happened so far; times are counted from now on. Faults in force and who is who stay known. */
+    /** Discards all events and restarts the time at zero. Lanes and active faults are kept. */
     public synchronized void clear() {
         story.clear();
         messages.clear();
@@ -208,7 +199,7 @@ public final class Recorder {
         }
     }
 
-    // ---- the network
+    // ---- network
 
     synchronized void faultBegan(InjectedFault fault, Links links) {
         FaultInfo info = new FaultInfo(++faultNumber, fault.description(), links, nowNs.getAsLong() - startNs);
@@ -218,7 +209,7 @@ public final class Recorder {
         record(EventKind.FAULT_BEGUN, null, null, info.number, 0, 0, info.description);
     }
 
-    /** Makes room for one more, as far as faults have ended. */
+    /** Evicts healed faults until there is space for another, if possible. */
     private void forgetFaults() {
         for (Iterator<FaultInfo> all = faults.values().iterator(); faults.size() >= MAX_FAULTS && all.hasNext(); ) {
             if (all.next().endedNs >= 0) {
@@ -227,7 +218,7 @@ public final class Recorder {
         }
     }
 
-    /** How many faults of the network have begun since there is this recorder, whatever was forgotten meanwhile. */
+    /** Returns the number of network faults ever injected, including evicted and cleared ones. */
     public synchronized long faultsBegun() {
         return faultNumber;
     }
@@ -240,7 +231,7 @@ public final class Recorder {
         }
     }
 
-    /** Something was stopped; {@code noted} is told always, other things less and less often. */
+    /** Counts stopped traffic. Records an event if it is significant or the link's count is a power of two. */
     synchronized void stopped(InjectedFault by, LinkId link, String what, boolean noted) {
         FaultInfo info = inForce.get(by);
         if (info == null) {
@@ -270,9 +261,9 @@ public final class Recorder {
                 what);
     }
 
-    // ---- for readers
+    // ---- reading
 
-    /** The last {@value #MAX_LINES} things that happened to nodes, oldest first: UTC time of day, node, and what. */
+    /** Returns the last {@value #MAX_LINES} node events as log lines with UTC times, oldest first. */
     public synchronized List<String> lines() {
         List<String> all = new ArrayList<>(lines.size());
         for (Event event : lines) {
@@ -281,12 +272,12 @@ public final class Recorder {
         return all;
     }
 
-    /** A client's request to a node has its reply now. */
+    /** Records a completed client request. */
     public synchronized void request(TimelineLane node, String endpoint, long tookNs, String text) {
         record(EventKind.REQUEST, laneOfEndpoint(endpoint), node, tookNs, 0, 0, text);
     }
 
-    /** All that is known now. */
+    /** Returns an immutable snapshot. */
     public synchronized Recording recording() {
         List<Event> events = new ArrayList<>();
         kept.values().forEach(events::add);
@@ -323,8 +314,8 @@ public final class Recorder {
     }
 
     /**
-     * Whether it tells of a fault that ended at once without stopping anything, as happens when a fault is changed
-     * while it is made.
+     * Returns true for an event of a fault that ended immediately without effect, as when a fault is modified during
+     * its creation.
      */
     private boolean isVoid(Event event) {
         if (event.kind().group() != EventKind.Group.FAULT) {

@@ -5,17 +5,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recording at one moment, for readers. Does not change any more.
+ * An immutable snapshot of a timeline.
  *
- * @param name the deployment's
- * @param seed what its chance came from, or null when nobody knows
- * @param startedMs wall time of the deployment at the beginning, in milliseconds since the epoch
- * @param endedNs when this was taken, in nanoseconds since the beginning
- * @param forgotten how many events are not here because the rings were full
- * @param lanes nodes in their order, then clients and others that have a part in it
+ * @param seed the random seed, or null if unknown
+ * @param startedMs the deployment's wall-clock time at the start, since the Unix epoch
+ * @param endedNs the time of the snapshot, relative to the start
+ * @param forgotten the number of events evicted from the rings
+ * @param lanes the nodes in order, then the clients and other participants
  * @param events oldest first
- * @param faults faults of the network in the order in which they began
- * @param packets bus packets that arrived, by sender, then by type
+ * @param faults the network faults, in order of injection
+ * @param packets the number of delivered bus packets by sender and type
  */
 public record Recording(
         String name,

@@ -1,13 +1,13 @@
 package io.clusterjar.timeline;
 
-/** Events in words. */
+/** Formats events as text. */
 final class Sentence {
     private static final long MILLIS_PER_DAY = 24L * 60 * 60 * 1000;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private Sentence() {}
 
-    /** Whether events of this kind are told among the last that happened. */
+    /** Returns true if events of this kind appear in the list of recent events. */
     static boolean isTold(EventKind kind) {
         return switch (kind) {
             case STARTED,
@@ -35,7 +35,7 @@ final class Sentence {
         };
     }
 
-    /** UTC time of day to the millisecond, node, and what happened. */
+    /** Formats the UTC time of day, the node and the description. */
     static String line(Event event, String deployment, long wallMs) {
         long ms = Math.floorMod(wallMs, MILLIS_PER_DAY);
         StringBuilder text = new StringBuilder(64);
@@ -55,7 +55,7 @@ final class Sentence {
         return text.append(digits);
     }
 
-    /** What happened; other nodes by their names, those of another world by their addresses. */
+    /** Describes an event. Nodes outside the deployment are named by address. */
     static String words(Event event) {
         String other = event.other() == null ? "an unknown node" : event.other().name();
         return switch (event.kind()) {

@@ -1,17 +1,12 @@
 package io.clusterjar.timeline;
 
-/**
- * Somebody that things happen to: a node, a client, or clients without a name. Its address and id are changed by the
- * recorder only.
- */
+/** A participant in a timeline. Only the recorder sets its address and ID. */
 public final class TimelineLane {
-    /** What it is. */
     public enum Type {
-        /** A node of the deployment. */
         NODE,
-        /** A client with a name. */
+        /** A named client. */
         CLIENT,
-        /** Something else: clients without a name, a server of another world. */
+        /** Unnamed clients, or a server outside the deployment. */
         OUTSIDE
     }
 
@@ -25,17 +20,15 @@ public final class TimelineLane {
         this.type = type;
     }
 
-    /** Its name. */
     public String name() {
         return name;
     }
 
-    /** What it is. */
     public Type type() {
         return type;
     }
 
-    /** Where its clients connect, empty when nobody does. */
+    /** Returns the client address, or an empty string. */
     public String address() {
         return address;
     }
@@ -44,7 +37,7 @@ public final class TimelineLane {
         address = newAddress;
     }
 
-    /** Its node id, empty when it has none. */
+    /** Returns the node ID, or an empty string. */
     public String id() {
         return id;
     }

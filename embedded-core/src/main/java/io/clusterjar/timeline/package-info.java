@@ -1,9 +1,10 @@
 /**
- * What happened in a deployment: recorded as it happens into bounded rings, read as JSON Lines, as one HTML page or as
- * text. Knows the network, whose faults and packets it watches, and nothing of what makes events: whoever has something
- * to tell calls {@link io.clusterjar.timeline.Recorder}.
+ * Records the events of a deployment in bounded ring buffers. Producers call {@link io.clusterjar.timeline.Recorder};
+ * {@link io.clusterjar.timeline.JsonLines}, {@link io.clusterjar.timeline.HtmlPage} and
+ * {@link io.clusterjar.timeline.AsciiTimeline} render a snapshot. Observes the network, and must not depend on other
+ * event sources.
  *
- * <p>What the lines of JSON mean is told where users read them, at {@code Timeline.jsonLines()} of the front.
+ * <p>The public {@code Timeline.jsonLines()} documents the JSON format.
  */
 @NullMarked
 package io.clusterjar.timeline;

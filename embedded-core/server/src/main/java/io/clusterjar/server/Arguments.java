@@ -4,17 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The words of the command line: configuration files first, then options, each with the values that follow it.
+ * The parsed command line: configuration files, followed by options with their values.
  *
- * @param files a node each; none means one node that only the options say something of
- * @param options the options as lines of a configuration
- * @param reads whether more is to be read from standard input
+ * @param files one per node; if empty, a single node is configured by the options alone
+ * @param options the options as configuration lines
+ * @param reads true if further configuration is read from standard input
  */
 record Arguments(List<String> files, String options, boolean reads) {
-    /** The option that makes a sentinel of a server. */
     static final String SENTINEL = "--sentinel";
 
-    /** Keeps a copy of the list. */
     Arguments {
         files = List.copyOf(files);
     }
@@ -34,7 +32,7 @@ record Arguments(List<String> files, String options, boolean reads) {
         StringBuilder options = new StringBuilder();
         while (at < words.size()) {
             String option = words.get(at++);
-            int equals = option.split(" ", 2)[0].indexOf('='); // behind a blank it belongs to the value
+            int equals = option.split(" ", 2)[0].indexOf('='); // after a space, '=' is part of the value
             options.append(
                     equals < 0
                             ? option.substring(2)
@@ -53,14 +51,14 @@ record Arguments(List<String> files, String options, boolean reads) {
                 options.append(" \"\"");
             }
             if (values == 0 && option.equals(SENTINEL)) {
-                options.setLength(options.length() - SENTINEL.length() + 2); // it says what to be, and sets nothing
+                options.setLength(options.length() - SENTINEL.length() + 2); // selects the mode; not a directive
             }
             options.append('\n');
         }
         return new Arguments(files, options.toString(), reads);
     }
 
-    /** Whether what follows an option is its value, be it written as an option or not. */
+    /** Returns true if the next argument is the option's value even if it starts with {@code --}. */
     private static boolean wantsValue(String option) {
         return !option.equalsIgnoreCase("--save") && !option.equals(SENTINEL) && option.indexOf(' ') < 0;
     }

@@ -1,6 +1,6 @@
 package io.clusterjar.server;
 
-/** A line of a configuration that cannot be followed, or several that do not go together. */
+/** Thrown for an invalid configuration line, or for conflicting lines. */
 final class ConfigError extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -9,11 +9,10 @@ final class ConfigError extends RuntimeException {
     private final String text;
 
     /**
-     * What is wrong with a line.
+     * Reports an invalid line.
      *
-     * @param source the file, or what else the line came from
-     * @param line its number, from 1
-     * @param reason what operators read
+     * @param source the file or other origin of the line
+     * @param line the line number, from 1
      */
     ConfigError(String source, int line, String text, String reason) {
         super(reason);
@@ -22,7 +21,7 @@ final class ConfigError extends RuntimeException {
         this.text = text;
     }
 
-    /** What is wrong with several lines together. */
+    /** Reports a conflict between lines. */
     ConfigError(String reason) {
         this("", 0, "", reason);
     }

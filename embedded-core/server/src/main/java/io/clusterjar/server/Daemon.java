@@ -16,29 +16,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code daemonize yes}. A JVM cannot fork, so the same command is run once more, in the background and in a session of
- * its own. Whoever started the first one gets his prompt back when the nodes serve, or hears why they do not.
+ * Implements {@code daemonize yes}. A JVM cannot fork, so the command is run again in the background, in a new session.
+ * The parent exits when the nodes are serving, or prints the daemon's start-up error.
  */
 final class Daemon {
     private static final String MARK = "CLUSTERJAR_DAEMON";
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
     private static final File NULL_DEVICE = new File("/dev/null");
     private static final String SESSION_LEADER = "/usr/bin/setsid";
-    /** The last byte that the process in the background writes, when all is well. */
+    /** The last byte that the daemon writes after a successful start. */
     private static final int SERVES = 6;
 
     private Daemon() {}
 
-    /** Whether this process is the one in the background. */
     static boolean isThis() {
         return System.getenv(MARK) != null;
     }
 
     /**
-     * Starts the process in the background.
+     * Starts the daemon.
      *
-     * @param typed what this process has read, and that one is to read again
-     * @return its status if it has failed, else 0; nothing when the system does not tell how this process was started
+     * @param typed the standard input of this process, which is passed on
+     * @return the daemon's exit status if it failed, otherwise 0; empty if the command line is unavailable
      */
     static Optional<Integer> start(byte[] typed, PrintStream err) throws IOException, InterruptedException {
         List<String> own = ownCommand();
@@ -59,7 +58,7 @@ final class Daemon {
         try (OutputStream in = process.getOutputStream()) {
             in.write(typed);
         } catch (IOException e) {
-            // It has ended before it has read that; what it said tells why.
+            // The daemon exited before reading. Its output explains why.
         }
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         boolean serves = false;
@@ -77,7 +76,7 @@ final class Daemon {
         return Optional.of(Math.max(1, process.waitFor()));
     }
 
-    /** The words that this process was started with; none when the system does not tell. */
+    /** Returns the command line of this process, or an empty list if it is unavailable. */
     private static List<String> ownCommand() throws IOException {
         ProcessHandle.Info self = ProcessHandle.current().info();
         List<String> words = new ArrayList<>();
@@ -85,7 +84,7 @@ final class Daemon {
             return words;
         }
         words.add(self.command().get());
-        if (Files.isReadable(COMMAND_LINE)) { // whole, however long it is
+        if (Files.isReadable(COMMAND_LINE)) { // never truncated
             List<String> all = List.of(Files.readString(COMMAND_LINE).split("\0"));
             words.addAll(all.subList(1, all.size()));
         } else if (self.arguments().isPresent()) {
@@ -96,7 +95,7 @@ final class Daemon {
         return words;
     }
 
-    /** Says that the nodes serve, and leaves the console. */
+    /** Reports a successful start to the parent and closes standard output and error. */
     static void ready() throws IOException {
         try (FileOutputStream out = new FileOutputStream(FileDescriptor.out);
                 FileOutputStream err = new FileOutputStream(FileDescriptor.err)) {

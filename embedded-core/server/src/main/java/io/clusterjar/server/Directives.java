@@ -25,8 +25,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Reads {@code redis.conf} and the options of a command line, which mean the same, into a node's parameters: with
- * {@code include}, quotes, and each complaint with the number of its line.
+ * Parses {@code redis.conf} and the equivalent command-line options into a node's parameters. Supports {@code include}
+ * and quoting, and reports errors with line numbers.
  */
 final class Directives {
     private static final String BAD_DIRECTIVE = "Bad directive or wrong number of arguments";
@@ -36,7 +36,7 @@ final class Directives {
     private final ServerConfig config;
     private final boolean forSentinel;
     private final List<String> savePoints = new ArrayList<>();
-    /** Where each renaming of {@code config} stands: whether it can be is known when there is a node. */
+    /** The line of each {@code rename-command}, for errors that are detected only when the node starts. */
     private final List<Line> renamings = new ArrayList<>();
 
     private final List<Line> sentinelLines = new ArrayList<>();
@@ -44,9 +44,9 @@ final class Directives {
     private final ServerDirectory directory;
 
     /**
-     * A line of a configuration.
+     * A configuration line.
      *
-     * @param source the file, or what else the line came from
+     * @param source the file or other origin of the line
      * @param text the line with one char per byte
      */
     record Line(String source, int number, String text) {
@@ -54,31 +54,31 @@ final class Directives {
             return new ConfigError(source, number, readable(text), reason);
         }
 
-        /** Returns the words after the name of the directive. */
+        /** Returns the arguments after the directive name. */
         List<String> arguments() {
             List<String> words = words(text);
             return words.subList(1, words.size());
         }
     }
 
-    /** Sets {@code config}; files are looked for in {@code directory} until a {@code dir} leads elsewhere. */
+    /** Parses into {@code config}. Paths are relative to {@code directory} until a {@code dir} directive changes it. */
     Directives(ServerConfig config, Path directory) {
         this(config, directory, false);
     }
 
-    /** The same, where a sentinel's own lines may stand. */
+    /** Also accepts {@code sentinel} directives if {@code forSentinel} is true. */
     Directives(ServerConfig config, Path directory, boolean forSentinel) {
         this.config = config;
         this.forSentinel = forSentinel;
         this.directory = new ServerDirectory(directory);
     }
 
-    /** Where the process works: what {@code dir} says, seen from where it was started. */
+    /** Returns the working directory after applying {@code dir}. */
     Path directory() {
         return directory.path();
     }
 
-    /** Where each renaming of commands stands, in their order. */
+    /** Returns the {@code rename-command} lines in order. */
     List<Line> renamings() {
         return List.copyOf(renamings);
     }
@@ -127,9 +127,9 @@ final class Directives {
     }
 
     /**
-     * All is read.
+     * Validates the complete configuration.
      *
-     * @throws ConfigError when something does not go together
+     * @throws ConfigError if directives conflict or the log file cannot be opened
      */
     void checkTogether() {
         if (config.flag(ConfigKey.CLUSTER_ENABLED)
@@ -142,7 +142,7 @@ final class Directives {
         }
     }
 
-    /** Who finds out later has nowhere to say so. */
+    /** Checks the log file early, because a later failure could not be logged. */
     private static void checkLog(Path log) {
         try {
             Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
@@ -187,7 +187,7 @@ final class Directives {
         }
     }
 
-    /** Redis reads the word alone as its option {@code --sentinel}, and skips it. */
+    /** Ignores a bare {@code sentinel}, which Redis treats as its {@code --sentinel} option. */
     private void sentinel(Line line, List<String> values) {
         if (values.isEmpty()) {
             return;
@@ -198,7 +198,7 @@ final class Directives {
         sentinelLines.add(line);
     }
 
-    /** Quotes an ACL rule that would not be one word otherwise, such as a password with a space. */
+    /** Quotes an ACL rule that would otherwise not be a single argument, such as a password with a space. */
     private static String quote(String word) {
         boolean plain = !word.isEmpty() && word.chars().allMatch(c -> c > ' ' && c != '"' && c != '\'');
         return plain ? word : QuotedText.of(Bytes.latin1(word));
@@ -209,7 +209,7 @@ final class Directives {
             config.setSent(name, value);
         } catch (IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
-            String shown = "=" + readable(value) + ": "; // the line says that, too, which is printed above it
+            String shown = "=" + readable(value) + ": "; // omitted, because the report already shows the line
             int end = reason.indexOf(shown);
             throw new IllegalArgumentException(
                     reason.startsWith("Unknown parameter ")
@@ -219,7 +219,7 @@ final class Directives {
         }
     }
 
-    /** The words of a line; these texts have a char for each byte. */
+    /** Splits a line into arguments, with one char per byte. */
     private static List<String> words(String line) {
         try {
             return InlineWords.of(Bytes.latin1(line));
@@ -228,7 +228,7 @@ final class Directives {
         }
     }
 
-    /** Lines add up; an empty one takes back those before it. */
+    /** Accumulates save points. An empty value clears the earlier ones. */
     private void save(String points) {
         if (points.isEmpty()) {
             savePoints.clear();

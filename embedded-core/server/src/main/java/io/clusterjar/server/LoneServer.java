@@ -27,17 +27,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server with a life of its own: its thread, its real ports, its directory, its log. It ends by itself, as by
- * {@code SHUTDOWN}, or when it is told to. Any thread may use it.
+ * Runs one node or sentinel with its own thread, TCP ports, directory and log, until {@code SHUTDOWN} or a signal stops
+ * it. Thread-safe.
  */
 abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
-    /** What a shell shows of a process that ended as by SIGSEGV. */
+    /** The exit status that a shell reports after SIGSEGV. */
     static final int CRASHED = 139;
 
     static final int FAILED = 1;
 
     private static final String LOOPBACK = "127.0.0.1";
-    /** What this launcher acts on, though a node does not. */
+    /** Parameters that this launcher implements, although a node ignores them. */
     private static final Set<String> HEEDED = Set.of(
             "daemonize",
             "pidfile",
@@ -54,9 +54,9 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
     final ServerDirectory directory;
     final ServerLog log;
     private final CompletableFuture<Integer> end = new CompletableFuture<>();
-    /** The same, once others can have its directory: what it had is given back by another thread than its own. */
+    /** Completes after {@code exitStatus}, when another thread has released the ports and the directory. */
     private final CompletableFuture<Integer> left = end.thenApplyAsync(this::leave);
-    /** Whether a signal has told it to end, and it has not said that it lives on. */
+    /** True after a shutdown signal, unless the shutdown has been aborted. */
     private volatile boolean told;
 
     private @Nullable LiveWorld world;
@@ -70,18 +70,18 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
     }
 
     /**
-     * Starts it; it hears its clients when this returns.
+     * Starts the server. It accepts connections when this method returns.
      *
-     * @throws RuntimeException when it cannot start; the log says why, and nothing is left running
+     * @throws RuntimeException if it cannot start; the cause is logged and all resources are released
      */
     final void start() {
         trying(this::begin);
     }
 
     /**
-     * Lets it load what it had, and take part; returns when it does, or when it was ended meanwhile.
+     * Loads the persisted data. Returns when the server is serving or has been stopped.
      *
-     * @throws RuntimeException when that is damaged; the log says what and where, and nothing is left running
+     * @throws RuntimeException if the data is corrupt; the cause is logged and all resources are released
      */
     final void load() {
         LiveWorld home = world();
@@ -102,12 +102,11 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         return 0;
     }
 
-    /** Loads a part of what it had; whether that was all, and it serves now. */
+    /** Loads the next part of the data. Returns true when loading is complete and the server is serving. */
     boolean goesOn() {
         return true;
     }
 
-    /** Whether it does not serve yet. */
     boolean isLoading() {
         return false;
     }
@@ -122,7 +121,6 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         }
     }
 
-    /** What carries it, once it has started. */
     final LiveWorld world() {
         return Objects.requireNonNull(world);
     }
@@ -147,7 +145,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
             }
         }
         config.workingDirectory(directory);
-        FaultyDisk files = new FaultyDisk(openDisk(port)); // which syncs away from the node's thread
+        FaultyDisk files = new FaultyDisk(openDisk(port)); // runs fsync off the node's thread
         files.serve(this);
         disk = files;
         NodeLogs.during(log, () -> world = new LiveWorld("redis-" + port, LiveWorld.drawSeed(), 1));
@@ -165,13 +163,13 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
     /** Opens the disk and takes its lock. */
     abstract Disk openDisk(int port);
 
-    /** Makes who lives here, and lets him serve. */
+    /** Creates the node or sentinel and attaches it to the event loop. */
     abstract void settle(NodeHost home, NodePorts ports, Address address);
 
-    /** He is told to end by a signal; false when he lives on. On his thread. */
+    /** Handles a shutdown signal on the node's thread. Returns false if the server keeps running. */
     abstract boolean onSignal(boolean interrupt);
 
-    /** The first address that it listens at, by which others on this machine find it. */
+    /** Returns the first mandatory {@code bind} address, or loopback for a wildcard. */
     private String ownAddress() {
         for (String word : config.text(ConfigKey.BIND).split(" ")) {
             if (!word.isEmpty() && !word.startsWith("-")) {
@@ -185,12 +183,12 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         log.least(config.integer(ConfigKey.LOGLEVEL));
     }
 
-    /** Why it has not started, for its log. */
+    /** Returns the log message for a failed start. */
     String reason(Throwable failure) {
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 
-    /** Waits until it has ended; the status that its process is to end with. */
+    /** Waits for the server to stop and returns its exit status. */
     int await() {
         return left.join();
     }
@@ -204,14 +202,14 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         return status;
     }
 
-    /** Whether a signal has told it to end, and it is about to: who tells it again insists. */
+    /** Returns true while a shutdown requested by a signal is in progress. */
     boolean isEnding() {
         return told && !end.isDone();
     }
 
     /**
-     * Tells it to end, as SIGTERM or SIGINT do: replicas get time to catch up, data are saved if that is configured.
-     * When that fails it lives on.
+     * Requests a shutdown as for SIGTERM or SIGINT: waits for replicas, and saves if configured. The server keeps
+     * running if that fails.
      */
     void signal(boolean interrupt) {
         log.warning(
@@ -224,9 +222,9 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         }
         told = true;
         try {
-            NodeLogs.during(log, () -> endBySignal(living, interrupt)); // which may be done by this thread
+            NodeLogs.during(log, () -> endBySignal(living, interrupt)); // the handler may run on this thread
         } catch (WorldClosedException e) {
-            return; // it has ended meanwhile
+            return; // already stopped
         }
     }
 
@@ -241,7 +239,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         });
     }
 
-    // ---- what it does to itself, on its thread
+    // ---- callbacks on the node's thread
 
     @Override
     public void livesOn() {
@@ -260,7 +258,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         endLater(0);
     }
 
-    /** The last line of one that ends in order. */
+    /** Logs the last line of a clean shutdown. */
     abstract void sayGoodbye();
 
     final void failed(Throwable failure) {
@@ -268,7 +266,7 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         end.complete(FAILED);
     }
 
-    /** After the turn that it is in. */
+    /** Stops the server after the current iteration. */
     final void endLater(int status) {
         world().after(Duration.ZERO, () -> {
             Objects.requireNonNull(host).kill();
@@ -316,19 +314,19 @@ abstract class LoneServer implements NodeLife, FaultyDisk.Owner, AutoCloseable {
         }
     }
 
-    /** Two may close it at the same time: its owner, and who waits for its end. */
+    /** Synchronised, because the owner and the thread that handles the exit may close the server concurrently. */
     private synchronized void leaveDirectory() {
         if (disk != null) {
             disk.close();
         }
     }
 
-    /** Ends it at once, as SIGKILL does, if it has not ended yet; its ports and its directory are free. */
+    /** Stops the server immediately, like SIGKILL, and releases its ports and directory. */
     @Override
     public void close() {
         Steps steps = new Steps();
         if (world != null) {
-            steps.take(world::close); // whoever closes it waits until all is gone
+            steps.take(world::close); // every caller waits until the runtime has stopped
         }
         steps.take(this::leaveDirectory);
         end.complete(0);

@@ -49,7 +49,7 @@ public final class Main {
     private final PrintStream err;
     private final List<LoneServer> servers = new ArrayList<>();
     private final List<PidFile> pidFiles = new ArrayList<>();
-    /** What came by the console, which can be read once. */
+    /** The content of standard input, which can be read only once. */
     private byte[] typed = {};
 
     private Main(PrintStream out, PrintStream err) {
@@ -67,7 +67,7 @@ public final class Main {
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         int status = new Main(System.out, System.err).run(List.of(args));
-        // Whatever still runs is not needed any more; a server that was killed leaves nothing in order.
+        // Skip shutdown hooks and remaining threads: a crashed server must not clean up.
         Runtime.getRuntime().halt(status);
     }
 
@@ -109,7 +109,7 @@ public final class Main {
         return serve(all);
     }
 
-    /** What a node was told. */
+    /** The parsed configuration of one node. */
     private record Told(
             ServerConfig config,
             Path directory,
@@ -164,11 +164,11 @@ public final class Main {
             for (Told told : all) {
                 start(told);
             }
-            hearSignals(); // whoever has much to load can be told to end before he has
+            hearSignals(); // install first, so that a signal can interrupt a long load
             servers.forEach(LoneServer::load);
         } catch (RuntimeException e) {
             end();
-            return LoneServer.FAILED; // the node's log says why
+            return LoneServer.FAILED; // the cause is in the node's log
         }
         if (Daemon.isThis()) {
             Daemon.ready();
@@ -239,7 +239,7 @@ public final class Main {
             }
             servers.forEach(server -> server.signal(true));
         });
-        Signals.hear("HUP", () -> {}); // the terminal may go
+        Signals.hear("HUP", () -> {}); // survive the terminal closing
         if (!heard) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 servers.forEach(server -> server.signal(false));

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A server's disk, which {@code CONFIG SET dir} moves to another directory. As after {@code chdir}, open files stay
- * where they are and names refer to the new directory. A save or a full synchronization that is in progress finishes in
- * the directory where it started, as Redis' child process does. Used by one thread at a time.
+ * where they are and names refer to the new directory. A save or full synchronisation in progress finishes in its
+ * original directory, as Redis' child process does. Used by one thread at a time.
  */
 final class MovableDisk implements Disk {
     private static final String TEMPORARY_PREFIX = "temp-";

@@ -18,7 +18,7 @@ public final class NodeLogs {
     private static final InheritableThreadLocal<ServerLog> OF_THREAD = new InheritableThreadLocal<>();
     private static final String ROOT = "io.clusterjar";
 
-    /** Kept, for the JVM would forget it together with its handler. */
+    /** A strong reference, because the logger and its handler would otherwise be garbage-collected. */
     private final Logger logger;
 
     /** Installs the handler on the {@code io.clusterjar} logger. Called by {@code LogManager}. */
@@ -28,12 +28,12 @@ public final class NodeLogs {
         logger.addHandler(new ToNode());
     }
 
-    /** Lets the JVM come here with its first message, unless it has had one. */
+    /** Registers this class as the logging configuration. Has no effect if logging is already initialised. */
     static void install() {
         System.setProperty("java.util.logging.config.class", NodeLogs.class.getName());
     }
 
-    /** Whatever threads are made by {@code making} write to {@code log}. */
+    /** Runs {@code action}. It and the threads that it creates log to {@code log}. */
     static void during(ServerLog log, Runnable making) {
         OF_THREAD.set(log);
         try {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The file that says which process serves, by which scripts stop it. */
+/** The server's PID file. */
 final class PidFile {
     private static final String OF_DAEMONS = "/var/run/redis.pid";
 
@@ -19,7 +19,7 @@ final class PidFile {
         this.log = log;
     }
 
-    /** Writes the file that {@code pidfile} names; a process in the background has one in any case. */
+    /** Writes the file that {@code pidfile} names. A daemon falls back to the default path. */
     static Optional<PidFile> write(ServerConfig config, Path directory, ServerLog log) {
         String name = config.text(ConfigKey.PIDFILE);
         if (name.isEmpty() && !Daemon.isThis()) {

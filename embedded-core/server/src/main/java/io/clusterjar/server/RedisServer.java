@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A node of Redis with a life of its own. */
+/** Runs a Redis data node in the standalone server. */
 final class RedisServer extends LoneServer {
     private @Nullable RedisNode node;
     private volatile boolean loaded;
@@ -25,12 +25,11 @@ final class RedisServer extends LoneServer {
     }
 
     /**
-     * Starts a node, which hears its clients when this returns, and serves them once it has loaded what it had:
-     * {@link #load}.
+     * Starts a node. It accepts connections when this method returns, and serves them after {@link #load}.
      *
-     * @param config its parameters; they are its own from now on
-     * @param directory where it keeps its files, which others may share
-     * @throws RuntimeException when it cannot start; the log says why, and nothing is left running
+     * @param config the parameters, which the node takes over
+     * @param directory the data directory, which other nodes may share
+     * @throws RuntimeException if it cannot start; the cause is logged and all resources are released
      */
     static RedisServer start(ServerConfig config, Path directory, ServerLog log) {
         RedisServer server = new RedisServer(config, directory, log);
@@ -45,7 +44,7 @@ final class RedisServer extends LoneServer {
         return disk;
     }
 
-    /** Returns the name that tells this server apart from others in the same directory. */
+    /** Returns the lock name that distinguishes this server from others in the same directory. */
     private String lockName(int port) {
         if (isInCluster()) {
             return config.text(ConfigKey.CLUSTER_CONFIG_FILE);

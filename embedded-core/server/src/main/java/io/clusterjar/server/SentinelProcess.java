@@ -14,12 +14,11 @@ import io.clusterjar.sentinel.brain.SentinelTrace;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A sentinel with a life of its own. It writes what it must not forget into its configuration file, as Redis' do. */
+/** Runs a sentinel in the standalone server. As in Redis, it saves its state in its configuration file. */
 final class SentinelProcess extends LoneServer {
-    /** Where a sentinel listens that was told nothing else. */
     static final int PORT = 26_379;
 
-    /** The status of one that {@code SENTINEL SIMULATE-FAILURE} has ended. */
+    /** The exit status after {@code SENTINEL SIMULATE-FAILURE}. */
     private static final int SIMULATED_CRASH = 99;
 
     private final Path file;
@@ -33,13 +32,12 @@ final class SentinelProcess extends LoneServer {
     }
 
     /**
-     * Starts a sentinel, which serves when this returns.
+     * Starts a sentinel, which is serving when this method returns.
      *
-     * @param config its parameters; they are its own from now on
+     * @param config the parameters, which the sentinel takes over
      * @param directory the working directory, against which scripts and other files are resolved
-     * @param file its configuration file
      * @param lines the {@code sentinel} directives of the file, its includes and the command line
-     * @throws RuntimeException when it cannot start; the log says why, and nothing is left running
+     * @throws RuntimeException if it cannot start; the cause is logged and all resources are released
      */
     static SentinelProcess start(
             ServerConfig config, Path directory, Path file, List<Directives.Line> lines, ServerLog log) {
@@ -126,7 +124,7 @@ final class SentinelProcess extends LoneServer {
         log.warning("Sentinel is now ready to exit, bye bye...");
     }
 
-    /** What a sentinel begins with that a node does not. */
+    /** Applies the defaults that differ from those of a data node. */
     static void preset(ServerConfig config) {
         config.set(ConfigKey.PORT, PORT);
         config.set(ConfigKey.PROTECTED_MODE, false);

@@ -12,19 +12,15 @@ import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one node, in the form that Redis gives its lines: number of the process, role, time, level, text. Any
- * thread may write. The file is opened for each line, so that it can be moved away at any time.
+ * A node's log in Redis' format: process ID, role, time, level and text. Thread-safe. The file is reopened for each
+ * line, so it can be rotated at any time.
  */
 final class ServerLog {
-    /** How much a line matters; in the order of {@code loglevel}. */
+    /** Log levels, in the order of {@code loglevel}. */
     enum Level {
-        /** Of interest to who looks for a mistake. */
         DEBUG('.'),
-        /** Seldom of interest. */
         VERBOSE('-'),
-        /** What an operator wants to know. */
         NOTICE('*'),
-        /** What an operator has to know. */
         WARNING('#');
 
         private final char sign;
@@ -44,23 +40,22 @@ final class ServerLog {
     private volatile char role = 'C';
     private volatile int least = Level.NOTICE.ordinal();
 
-    /** Writes to {@code console} until a file is named. */
+    /** Writes to {@code console} until a file is set. */
     ServerLog(long processId, PrintStream console) {
         this.processId = processId;
         this.console = console;
     }
 
-    /** Names the file. */
     void writeTo(@Nullable Path newFile) {
         file = newFile;
     }
 
-    /** The letter of its lines: {@code M} for a master, {@code S} for a replica, {@code C} before it is either. */
+    /** Sets the role letter: {@code M} master, {@code S} replica, {@code X} sentinel, {@code C} during start-up. */
     void role(char letter) {
         role = letter;
     }
 
-    /** Leaves out what matters less than the level of that place; all when there is none. */
+    /** Sets the lowest level to log, by ordinal. A value above all levels disables logging. */
     void least(int level) {
         least = level;
     }
@@ -73,7 +68,6 @@ final class ServerLog {
         log(Level.WARNING, text);
     }
 
-    /** Writes a line. */
     void log(Level level, String text) {
         if (level.ordinal() < least) {
             return;
@@ -89,11 +83,13 @@ final class ServerLog {
             Files.write(
                     to, line.getBytes(StandardCharsets.UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            console.print(line); // a full disk must not end a server, nor what it has to say
+            console.print(line); // a full disk must not stop the server or lose the line
         }
     }
 
-    /** {@code 23 Dec 2026 12:30:05.123}. A formatter would take longer to load than a node to start. */
+    /**
+     * Formats the time as {@code 23 Dec 2026 12:30:05.123}. Loading a formatter would take longer than starting a node.
+     */
     private static String now() {
         long ms = System.currentTimeMillis();
         long localMs = ms + TimeZone.getDefault().getOffset(ms);

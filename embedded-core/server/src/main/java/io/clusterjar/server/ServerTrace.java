@@ -5,7 +5,7 @@ import io.clusterjar.election.Ballot;
 import io.clusterjar.gossip.KnownNode;
 import java.util.Locale;
 
-/** What happens to a node as a member of its cluster, in Redis' words. */
+/** Logs a node's cluster events with Redis' messages. */
 final class ServerTrace implements ClusterTrace {
     private final ServerLog log;
     private final Runnable updateRole;

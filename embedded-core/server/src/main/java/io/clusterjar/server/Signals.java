@@ -5,14 +5,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 
 /**
- * Signals of the operating system. The JVM's own answer to SIGTERM cannot be taken back, but a server whose data cannot
- * be saved goes on; and it has a status of its own. The class that hears signals is there in every JDK, but not part of
- * Java: it is looked for, and where it is missing the JVM's answer is all there is.
+ * Installs operating system signal handlers. A shutdown hook is not enough: it cannot cancel the exit when a save
+ * fails, and the server needs its own exit status. {@code sun.misc.Signal} is not part of Java SE, so it is loaded by
+ * reflection; without it, the JVM's default handling applies.
  */
 final class Signals {
     private Signals() {}
 
-    /** Runs {@code action} whenever the process gets SIG{@code name}; false when that cannot be. */
+    /** Runs {@code action} on each SIG{@code name}. Returns false if the handler cannot be installed. */
     static boolean hear(String name, Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
@@ -32,11 +32,11 @@ final class Signals {
             if (e instanceof InvocationTargetException && !(e.getCause() instanceof IllegalArgumentException)) {
                 throw new IllegalStateException("Cannot install a handler for SIG" + name, e);
             }
-            return false; // there is no such signal, or the JVM was told to leave it alone
+            return false; // the signal is unknown or reserved by the JVM
         }
     }
 
-    /** What a map asks a listener. */
+    /** Implements the methods of {@code Object} for the proxy. */
     private static Object answer(Object self, Method method, Object[] arguments) {
         return switch (method.getName()) {
             case "equals" -> self == arguments[0];

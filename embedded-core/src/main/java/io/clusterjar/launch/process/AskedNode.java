@@ -5,9 +5,8 @@ import io.clusterjar.node.NodeFacts;
 import io.clusterjar.node.RedisResident;
 import java.util.Optional;
 
-/** A node that is a real server: what others want to know of it stands in what it says when it is asked. */
+/** A node backed by {@code redis-server}, whose state is obtained by querying the server. */
 abstract class AskedNode implements RedisResident {
-    /** How it stands. */
     abstract Report report();
 
     @Override

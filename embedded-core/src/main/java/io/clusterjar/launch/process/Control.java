@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A connection to a server past the network of the deployment, which waits for each reply. */
+/** A blocking connection to a server that bypasses the deployment's network and its faults. */
 final class Control implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 1000;
     private static final int BUFFER_BYTES = 64 * 1024;
@@ -23,7 +23,7 @@ final class Control implements AutoCloseable {
     private final ReplyScanner replies = new ReplyScanner(Memory.PLENTY);
     private final byte[] buffer = new byte[BUFFER_BYTES];
 
-    /** The server has answered, with an error. */
+    /** Thrown for an error reply. */
     static final class Refusal extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -32,7 +32,7 @@ final class Control implements AutoCloseable {
         }
     }
 
-    /** Connects; {@link #patience} has to be said then. */
+    /** Connects. The caller must then call {@link #patience}. */
     Control(Address server) throws IOException {
         try {
             socket.setTcpNoDelay(true);
@@ -43,12 +43,12 @@ final class Control implements AutoCloseable {
         }
     }
 
-    /** Says how long a reply may take from now on. */
+    /** Sets the reply timeout. */
     void patience(int patienceMs) throws IOException {
         socket.setSoTimeout(patienceMs);
     }
 
-    /** Sends requests at once; their replies as RESP. After an exception the connection is of no use. */
+    /** Pipelines requests and returns their RESP replies. The connection is unusable after an exception. */
     byte[][] ask(byte[][] requests) throws IOException {
         int length = 0;
         for (byte[] request : requests) {
@@ -84,13 +84,13 @@ final class Control implements AutoCloseable {
         return Arrays.copyOfRange(replies.buffer(), replies.offset(), replies.offset() + replies.length());
     }
 
-    /** Asks one thing; an error is thrown as a {@link Refusal}. */
+    /** Sends a command. An error reply is thrown as a {@link Refusal}. */
     @Nullable
     Object ask(String... words) throws IOException {
         return decode(ask(new byte[][] {RespWriter.request(words)})[0], words);
     }
 
-    /** Asks several things at once; an error is thrown as a {@link Refusal}. */
+    /** Pipelines commands. An error reply is thrown as a {@link Refusal}. */
     List<@Nullable Object> askAll(List<String[]> questions) throws IOException {
         byte[][] replies = ask(questions.stream().map(RespWriter::request).toArray(byte[][]::new));
         List<@Nullable Object> answers = new ArrayList<>();
@@ -113,7 +113,7 @@ final class Control implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException alreadyBroken) {
-            return; // nobody can do more about it
+            return; // nothing left to release
         }
     }
 }

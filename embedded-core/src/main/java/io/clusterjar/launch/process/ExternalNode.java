@@ -23,11 +23,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server that ran before the deployment, and will run after it. Clients connect to it directly, so nothing can come
- * between. It is asked how it stands; it is told something only where that is allowed, and told the old again at the end.
+ * An external server that outlives the deployment. Clients connect to it directly, so faults do not apply. It is
+ * modified only if that is permitted, and its parameters and users are restored at the end.
  */
 final class ExternalNode extends AskedNode {
-    /** How often others look again who wait for something, and whether it is still there. */
+    /** Interval at which waits are re-evaluated and the server is checked. */
     private static final long LOOK_EVERY_MS = 20;
 
     private final RunningServers servers;
@@ -36,7 +36,7 @@ final class ExternalNode extends AskedNode {
     private final Address address;
     private final ServerTalk talk;
 
-    /** What it went by before the deployment. */
+    /** The server's settings before the deployment started. */
     private ServerTalk.Settings found = ServerTalk.Settings.NONE;
 
     private boolean changed;
@@ -50,14 +50,14 @@ final class ExternalNode extends AskedNode {
         talk = servers.talk(address, true);
     }
 
-    // ---- life
+    // ---- lifecycle
 
     @Override
     public void beginAnew(ServerConfig first) {
         servers.checkData(talk, address);
     }
 
-    /** Also after each {@link #beginAnew}. */
+    /** Also called after each {@link #beginAnew}. */
     @Override
     public void start() {
         try {
@@ -91,7 +91,7 @@ final class ExternalNode extends AskedNode {
         next = ports.timers().after(LOOK_EVERY_MS, this::watch);
     }
 
-    /** The deployment ends, or nobody is there any more. */
+    /** Called when the deployment closes or the server has become unreachable. */
     @Override
     public void died() {
         if (next != null) {
@@ -120,7 +120,7 @@ final class ExternalNode extends AskedNode {
     @Override
     public void close() {}
 
-    // ---- who it is
+    // ---- addresses
 
     @Override
     public Address address() {
@@ -142,9 +142,9 @@ final class ExternalNode extends AskedNode {
         return Relay.open(guest, handler -> ports.net().connect(door, handler), () -> {});
     }
 
-    // ---- what it is asked
+    // ---- queries
 
-    /** Its roles are its owner's. */
+    /** Does nothing: the server's owner configures replication. */
     @Override
     public void replicateFrom(Address master) {}
 

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * A request of somebody who stands beside a real server, over a connection that others use after him: as with a node of
- * ours nothing of it may stay, and what would wait answers at once.
+ * An in-process call to {@code redis-server}, sent over a shared control connection. As on an embedded node, it must
+ * leave no connection state behind, and blocking commands return immediately.
  */
 final class GuestRequest {
     private static final Set<String> LASTING = Set.of(
@@ -44,12 +44,12 @@ final class GuestRequest {
             "xreadgroup",
             "wait",
             "waitaof");
-    /** They leave the connection other than it was: nobody else gets it. */
+    /** Commands that change the connection state, so that it cannot be reused. */
     private static final Set<String> SPOILING = Set.of("select", "auth", "hello", "reset", "quit", "readwrite");
 
     private static final byte[] MULTI = RespWriter.request("MULTI");
     private static final byte[] EXEC = RespWriter.request("EXEC");
-    /** Before the one reply that a transaction has. */
+    /** The array header before the single reply of a transaction. */
     private static final int PREFIX_BYTES = "*1\r\n".length();
 
     private final byte[] request;
@@ -63,7 +63,7 @@ final class GuestRequest {
                 : command;
     }
 
-    /** Its reply as bytes, an error when it is refused. */
+    /** Returns the RESP reply, which is an error for a command that needs its own connection. */
     byte[] send(Control server) throws IOException {
         if (LASTING.contains(name)) {
             return Bytes.latin1("-ERR '" + name + "' requires a persistent connection\r\n");
@@ -79,7 +79,6 @@ final class GuestRequest {
         return all[0] == '*' ? Arrays.copyOfRange(all, PREFIX_BYTES, all.length) : all;
     }
 
-    /** Whether the connection is of no use for others after it. */
     boolean spoils() {
         return SPOILING.contains(name);
     }

@@ -21,8 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lives of a real server on ports that nobody else knows, and what it says when it is asked past the network of its
- * deployment.
+ * Starts, stops and queries a {@code redis-server} process on private ports. Queries bypass the deployment's network.
  */
 final class HiddenServer {
     private static final long START_TIMEOUT_NS = 10_000_000_000L;
@@ -45,14 +44,14 @@ final class HiddenServer {
     private int clientPort;
     private int busPort;
     private @Nullable ServerTalk talk;
-    /** Whether it is stopped where it stands. */
+    /** True while the process is suspended by SIGSTOP. */
     private boolean still;
 
     private ServerTalk.Settings first = ServerTalk.Settings.NONE;
 
     private Report report = Report.NONE;
 
-    /** Says what else stands in the configuration file of the server, which listens on these two ports. */
+    /** Supplies additional configuration lines for a server on the given ports. */
     @FunctionalInterface
     interface Parameters {
         List<String> lines(int clientPort, int busPort);
@@ -74,26 +73,24 @@ final class HiddenServer {
         return busPort;
     }
 
-    // ---- life
+    // ---- lifecycle
 
     boolean isRunning() {
         return process != null && process.isAlive();
     }
 
-    /** How its process has ended: 0 in order. */
     int exitCode() {
         return process == null ? 0 : process.exitCode();
     }
 
-    /** Removes all its files. */
     void wipe() {
         disk.list().forEach(disk::delete);
     }
 
     /**
-     * Starts it, and waits until it answers.
+     * Starts the process and waits until it responds.
      *
-     * @throws UncheckedIOException when it does not; the message has its last words
+     * @throws UncheckedIOException if it does not; the message includes the end of its log
      */
     void start(Parameters more) {
         try {
@@ -108,7 +105,7 @@ final class HiddenServer {
         first = talk().settings();
     }
 
-    /** False when somebody else had one of its ports. */
+    /** Returns false if one of the ports was in use. */
     @SuppressWarnings("AddressSelection") // a literal has exactly one address
     private boolean tryStart(Parameters more) throws IOException {
         InetAddress host = InetAddress.getByName(HOST);
@@ -146,7 +143,7 @@ final class HiddenServer {
                     started.kill();
                     throw notYet;
                 }
-                started.awaitEnd(1, TimeUnit.MILLISECONDS); // or goes on to start
+                started.awaitEnd(1, TimeUnit.MILLISECONDS); // a short delay before the next attempt
             }
         }
     }
@@ -177,7 +174,7 @@ final class HiddenServer {
         return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
     }
 
-    /** Ends it in order; when this returns it is gone. */
+    /** Shuts the process down cleanly if possible, and waits for it to exit. */
     void stop() {
         ServerProcess ending = process;
         if (ending != null && ending.isAlive() && !still && listens()) {
@@ -188,12 +185,12 @@ final class HiddenServer {
     }
 
     /**
-     * Prepares it for its end; false when it hears nobody, for a script or a sleep that does not end. One whose first user
-     * may not change parameters any more ends in order as well.
+     * Prepares for a shutdown. Returns false if the server is unresponsive, as in an endless script or sleep. A server
+     * that merely denies {@code CONFIG SET} can still shut down cleanly.
      */
     private boolean listens() {
         try {
-            ask("CONFIG", "SET", "shutdown-timeout", "0"); // its replicas hear nothing while it is waited for
+            ask("CONFIG", "SET", "shutdown-timeout", "0"); // replicas cannot catch up while this thread blocks
             return true;
         } catch (UncheckedIOException e) {
             return e.getCause() instanceof Control.Refusal
@@ -201,7 +198,7 @@ final class HiddenServer {
         }
     }
 
-    /** Ends it at once; when this returns it is gone. */
+    /** Kills the process and waits for it to exit. */
     void kill() {
         if (talk != null) {
             talk.end();
@@ -213,17 +210,17 @@ final class HiddenServer {
         }
     }
 
-    /** Stops it where it stands, or lets it go on. */
+    /** Suspends or resumes the process. */
     void standsStill(boolean stops) {
         ServerProcess concerned = process;
         if (concerned != null && stops != still) {
-            report(); // the last that it says for now
+            report(); // cache the last state before suspension
             still = stops;
             concerned.signal(stops ? "STOP" : "CONT");
         }
     }
 
-    // ---- what it is told and asked
+    // ---- commands and queries
 
     private ServerTalk talk() {
         if (talk == null) {
@@ -232,7 +229,7 @@ final class HiddenServer {
         return talk;
     }
 
-    /** Whether its users are those that it began with; they are not if it does not tell any more. */
+    /** Returns true if the ACL users are unchanged since the start. Returns false if they cannot be read. */
     boolean hasFirstUsers() {
         try {
             return talk().users().equals(first.users());
@@ -267,25 +264,25 @@ final class HiddenServer {
         return canSync ? null : "NOPERM " + psync;
     }
 
-    /** Lets its data and parameters begin anew. */
+    /** Deletes the data and restores the initial parameters. */
     void clean() {
-        ask("CLIENT", "UNPAUSE"); // or it would not let its keys go
+        ask("CLIENT", "UNPAUSE"); // a pause would block FLUSHALL
         talk().flush();
         talk().restoreParameters(first);
     }
 
-    /** Its reply as Java knows it; an error is thrown. */
+    /** Sends a command and returns the decoded reply. An error reply is thrown. */
     @Nullable
     Object ask(String... words) {
         return talk().ask(words);
     }
 
-    /** Its reply to somebody who stands beside it, as bytes. */
+    /** Executes an in-process call and returns the RESP reply. */
     byte[] execute(Args words) {
         return talk().execute(words);
     }
 
-    /** How it stands now; what it said last when it does not answer. */
+    /** Returns the current state, or the last known state if the server does not respond. */
     Report report() {
         if (!still && process != null && talk != null) {
             report = talk.report();

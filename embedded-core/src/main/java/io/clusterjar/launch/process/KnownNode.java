@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * A line of {@code CLUSTER NODES}.
  *
- * @param masterId whom it follows; {@code -} for nobody
- * @param slots its slots, ranges in order
- * @param openSlots whether one of them is on its way
+ * @param masterId the master's ID, or {@code -}
+ * @param slots the slot ranges, in order
+ * @param openSlots true if a slot is migrating or importing
  */
 record KnownNode(
         String id,
@@ -28,9 +28,9 @@ record KnownNode(
     private static final int FIRST_SLOT = 8;
 
     /**
-     * Reads all lines.
+     * Parses all lines.
      *
-     * @param server where it was asked: it need not know its own address
+     * @param server the queried server, whose host is used if the node does not know its own
      */
     static List<KnownNode> all(Address server, String nodes) {
         return nodes.lines()
@@ -60,14 +60,14 @@ record KnownNode(
                 open);
     }
 
-    /** Of {@code 127.0.0.1:7000@17000,hostname}. */
+    /** Parses {@code 127.0.0.1:7000@17000,hostname}. */
     private static Address address(String text) {
         int at = text.indexOf('@');
         int colon = text.lastIndexOf(':', at);
         return new Address(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1, at)));
     }
 
-    /** Of {@code 0-5460} or {@code 7}. */
+    /** Parses {@code 0-5460} or {@code 7}. */
     private static SlotSpan span(String text) {
         int dash = text.indexOf('-');
         int first = Integer.parseInt(dash < 0 ? text : text.substring(0, dash));

@@ -1,18 +1,17 @@
 package io.clusterjar.launch.process;
 
-/** Servers that are not the deployment's are asked for what they are not, or for what their owner has not allowed. */
+/** Thrown when external servers do not meet a test's requirements, or may not be modified to meet them. */
 public final class NotAllowedException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;
 
-    /** Why it cannot be. */
     public enum Reason {
-        /** They are other servers than the test wants. */
+        /** The servers' mode, topology or capabilities do not match. */
         UNFIT,
-        /** They hold keys. */
+        /** A server is not empty. */
         KEYS,
-        /** They have other parameters or users than the test wants. */
+        /** Parameters or users differ. */
         SETTINGS
     }
 
@@ -21,7 +20,6 @@ public final class NotAllowedException extends IllegalStateException {
         this.reason = reason;
     }
 
-    /** Why it cannot be. */
     public Reason reason() {
         return reason;
     }

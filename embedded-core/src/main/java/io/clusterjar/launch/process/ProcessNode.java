@@ -22,14 +22,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real server in the place of a node. Its own ports are hidden: clients, replicas and the other nodes know the doors of
- * this place only, which pass everything on. So the faults of the network act on it as on any other node, and its address
- * outlives it. It connects from an address of its own on the loopback, by which the doors of others know it.
+ * A node backed by a {@code redis-server} process. The process listens on private ports; clients and other nodes
+ * connect to this node's listeners, which relay the traffic. Network faults therefore apply, and the address survives
+ * restarts. The process connects from its own loopback address, by which other listeners identify it.
  *
- * <p>How it stands it is asked, past all faults, whenever somebody wants to know.
+ * <p>State queries bypass all faults.
  */
 final class ProcessNode extends AskedNode {
-    /** How often others look again who wait for something: a server's own timers send nothing. */
+    /** Interval at which waits are re-evaluated, because the server's own timers produce no events. */
     private static final long LOOK_EVERY_MS = 20;
 
     private final Processes processes;
@@ -42,25 +42,23 @@ final class ProcessNode extends AskedNode {
     private final Address address;
     private final @Nullable Address bus;
 
-    /** How it stands in a new cluster; null for one that goes on with what it finds, and without a cluster. */
+    /** The initial state in a new cluster; null for a standalone node or one that keeps its files. */
     private @Nullable Plan plan;
 
     private @Nullable Address followed;
-    /** Whether nothing of before may be left at the next start. */
+    /** True if the next start must discard all state. */
     private boolean anew;
-    /** Whether it need not be started for that. */
+    /** True if that reset needs no restart. */
     private boolean keepsGoing;
-    /** Whether its replicas wait for a first word of their master. */
+    /** True until the replication stream to the replicas has started. */
     private boolean nudges;
 
     private Timers.@Nullable Timer next;
 
     /**
-     * Where it begins in a new cluster.
+     * The initial state of a node in a new cluster.
      *
-     * @param nodesFile its nodes.conf
-     * @param master whether it is one
-     * @param hasReplicas whether others follow it
+     * @param nodesFile the content of nodes.conf
      */
     record Plan(byte[] nodesFile, boolean master, boolean hasReplicas) {}
 
@@ -83,7 +81,7 @@ final class ProcessNode extends AskedNode {
         net.speakFrom(source);
     }
 
-    // ---- who comes
+    // ---- connections
 
     private StreamHandler takeClient(Stream guest) {
         return pass(guest, server.clientPort());
@@ -115,9 +113,9 @@ final class ProcessNode extends AskedNode {
         return new LocalStream(address, this::takeClient);
     }
 
-    // ---- life
+    // ---- lifecycle
 
-    /** Lets it begin as a member of a new cluster, at the next {@link #start()}. */
+    /** Makes the node a member of a new cluster at the next {@link #start()}. */
     void adopt(Plan newPlan, boolean asItIs) {
         anew = true;
         keepsGoing = asItIs;
@@ -126,7 +124,7 @@ final class ProcessNode extends AskedNode {
         }
     }
 
-    /** Whether it runs, and nothing is left to change but its data, to let it begin anew. */
+    /** Returns true if the server is running and matches its plan, so that a reset only has to delete its data. */
     boolean isAsPlanned() {
         Plan wanted = plan;
         if (wanted == null || !server.isRunning()) {
@@ -215,7 +213,7 @@ final class ProcessNode extends AskedNode {
         return lines;
     }
 
-    /** Looks whether it lives, and lets those look again who wait for something. */
+    /** Checks that the process is alive and triggers the re-evaluation of waits. */
     private void watch() {
         next = null;
         if (!server.isRunning()) {
@@ -234,8 +232,8 @@ final class ProcessNode extends AskedNode {
     }
 
     /**
-     * Nodes do not name a replica to clients that has nothing of its master's stream, which begins with a PING after ten
-     * seconds. The data of a new cluster are none, so to remove them begins it at once, and changes nothing.
+     * Starts the replication stream. Redis hides a replica from clients while its offset is 0, which lasts until the
+     * first PING after ten seconds. FLUSHALL on an empty master advances the offset and changes nothing else.
      */
     private void nudge() {
         Report now = server.report();
@@ -270,7 +268,7 @@ final class ProcessNode extends AskedNode {
         }
     }
 
-    // ---- what it is asked
+    // ---- queries
 
     @Override
     public boolean listensAt(Address place) {

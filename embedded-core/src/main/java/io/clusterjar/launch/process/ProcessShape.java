@@ -11,14 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How real servers become a cluster: each begins with a nodes.conf in which all is settled. Where they stand as they were
- * planned, they go on as they are.
+ * Forms a cluster of {@code redis-server} processes by giving each a converged nodes.conf. If all processes still match
+ * their plan, they are reused without a restart.
  *
- * @param shape what was asked for
- * @param random where ids come from
+ * @param random the source of node IDs
  */
 public record ProcessShape(ClusterShape shape, RandomSource random) implements Formation {
-    /** Fields that came with 7.2; older servers take them for a part of the host's name, newer ones do not need them. */
+    /** Fields added in 7.2. Older servers parse them as part of the host name, and newer ones do not need them. */
     private static final String AUXILIARY = ",,tls-port=0,shard-id=[a-z0-9]+";
 
     @Override

@@ -3,24 +3,20 @@ package io.clusterjar.launch.process;
 import io.clusterjar.launch.Place;
 import java.nio.file.Path;
 
-/** The real servers of one deployment that it starts itself. */
+/** The {@code redis-server} processes that one deployment starts. */
 public final class Processes extends Servers {
     private final Path binary;
     private final ControlUser controlUser = new ControlUser();
     private int nodes;
-    /** Another number whenever somebody was told something: then all may stand otherwise. */
+    /** Incremented on all traffic, to invalidate cached server states. */
     private long traffic;
 
-    /**
-     * Processes of one program.
-     *
-     * @param binary a {@code redis-server} from 7.0 on, or a {@code valkey-server}
-     */
+    /** Uses {@code binary}, which must be {@code redis-server} 7.0 or later, or {@code valkey-server}. */
     public Processes(Path binary) {
         this.binary = binary;
     }
 
-    /** The same place, where a process will live. */
+    /** Returns a copy of the definition that is backed by a process. */
     public Place place(Place planned) {
         int number = ++nodes;
         return planned.of(

@@ -5,12 +5,9 @@ import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One side of a connection that is passed on: what comes here leaves on the other side. Whoever reads slowly makes the
- * other one wait, as if nobody stood between them.
- */
+/** One side of a relayed connection. Forwards data to the other side and propagates backpressure. */
 final class Relay implements StreamHandler {
-    /** What may wait for one who reads slowly before the other side is read no more. */
+    /** Reading pauses while more than this is queued for the other side. */
     private static final long MAX_QUEUED_BYTES = 1024 * 1024;
 
     private final Runnable traffic;
@@ -21,17 +18,17 @@ final class Relay implements StreamHandler {
         this.traffic = traffic;
     }
 
-    /** Opens the second half of a connection whose first one is {@code guest}. */
+    /** Opens the outbound connection. */
     @FunctionalInterface
     interface Opener {
         Stream connect(StreamHandler handler);
     }
 
     /**
-     * Passes on what {@code guest} says to whom {@code opener} connects, and back.
+     * Relays between {@code inbound} and the stream that {@code opener} connects.
      *
-     * @param traffic hears each time that something is passed on
-     * @return who handles {@code guest}
+     * @param traffic called whenever data or a close is relayed
+     * @return the handler for {@code inbound}
      */
     static StreamHandler open(Stream guest, Opener opener, Runnable traffic) {
         Relay front = new Relay(traffic);

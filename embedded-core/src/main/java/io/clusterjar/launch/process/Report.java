@@ -12,12 +12,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How a server stands, from what it says of itself.
+ * The state of a server, parsed from its {@code INFO} and {@code CLUSTER} replies.
  *
- * @param facts what all ask
- * @param owners the slots of each master that it knows, by its address; ranges in order
- * @param openSlots whether it imports or exports a slot
- * @param replicasOnline whether a replica is in sync with it
+ * @param owners the slot ranges of each known master, in order
+ * @param openSlots true if a slot is migrating or importing
+ * @param replicasOnline true if at least one replica is online
  * @param historyId {@code master_replid}
  */
 record Report(
@@ -26,13 +25,13 @@ record Report(
         boolean openSlots,
         boolean replicasOnline,
         String historyId) {
-    /** Of a server that has said nothing yet. */
+    /** The state before the first reply. */
     static final Report NONE = new Report(NodeFacts.NONE, Map.of(), false, false, "");
 
     /**
-     * Reads it.
+     * Parses the replies.
      *
-     * @param server where it was asked: it need not know its own address
+     * @param server the queried server, which may not know its own address
      * @param info {@code INFO server replication keyspace}
      * @param clusterInfo {@code CLUSTER INFO}; empty without a cluster
      * @param nodes {@code CLUSTER NODES}; empty without a cluster
@@ -66,7 +65,7 @@ record Report(
         return new Report(facts, members.owners, members.openSlots, online, fields.getOrDefault("master_replid", ""));
     }
 
-    /** The same of a server that has not said how far it is: nobody may hold it for in sync. */
+    /** Returns a copy without replication progress, so that an unresponsive server never appears to be in sync. */
     Report withoutProgress() {
         return new Report(facts.withoutProgress(), owners, openSlots, false, historyId);
     }
@@ -82,7 +81,7 @@ record Report(
         return fields;
     }
 
-    /** Of {@code db0:keys=1,expires=0,avg_ttl=0} and the like. */
+    /** Sums lines such as {@code db0:keys=1,expires=0,avg_ttl=0}. */
     private static long keys(Map<String, String> fields) {
         long keys = 0;
         for (Map.Entry<String, String> field : fields.entrySet()) {
@@ -94,12 +93,11 @@ record Report(
         return keys;
     }
 
-    /** Equal for servers that agree about the owner of every slot. */
+    /** Returns a digest that is equal on servers that agree on the owner of every slot. */
     long slotMapDigest() {
         return owners.hashCode();
     }
 
-    /** Whom it holds for the owner of {@code slot}. */
     Optional<Address> ownerOf(int slot) {
         return owners.entrySet().stream()
                 .filter(owner ->
@@ -108,7 +106,7 @@ record Report(
                 .findFirst();
     }
 
-    /** What {@code CLUSTER NODES} says. */
+    /** A summary of {@code CLUSTER NODES}. */
     private static final class Members {
         private final Map<Address, List<SlotSpan>> owners =
                 new TreeMap<>(java.util.Comparator.comparing(Address::toString));

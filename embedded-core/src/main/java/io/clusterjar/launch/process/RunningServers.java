@@ -23,9 +23,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Real servers that ran before the deployment, and will run after it. Who they are is asked of one of them. */
+/** External servers that outlive the deployment. Their topology is discovered from one of them. */
 public final class RunningServers extends Servers {
-    /** What is theirs to say, or ours to use in any case. */
+    /** Parameters that are never compared or changed: they belong to the servers or are needed to connect. */
     private static final Set<String> OWN = Set.of(
             ConfigKey.CLUSTER_ENABLED.configName(),
             ConfigKey.PORT.configName(),
@@ -39,21 +39,21 @@ public final class RunningServers extends Servers {
     private final ServerConfig wanted;
     private final Care care;
 
-    /** What may become of what they hold, and of what they go by. */
+    /** The policy for existing data and settings. */
     public enum Care {
-        /** They have to be empty. */
+        /** The servers must be empty. */
         REFUSE,
-        /** All stays as it is. */
+        /** Nothing is changed. */
         KEEP,
-        /** Keys are removed, parameters and users changed for the time of the deployment. */
+        /** Keys are deleted, and parameters and users are changed until the deployment closes. */
         FLUSH
     }
 
     /**
-     * Asks nobody yet.
+     * Creates the group without connecting.
      *
-     * @param first some of them
-     * @param wanted what a test asks for; its {@code requirepass} is the servers' password
+     * @param first the seed addresses
+     * @param wanted the configuration that the test requires; its {@code requirepass} is the servers' password
      */
     public RunningServers(List<Address> first, ServerConfig wanted, Care care) {
         this.first = first;
@@ -61,10 +61,12 @@ public final class RunningServers extends Servers {
         this.care = care;
     }
 
-    /** With one of them; {@code fits} when it is known to be in a cluster if the test wants one. */
+    /**
+     * Creates a controller. {@code modeVerified} is true once the server is known to have the required cluster mode.
+     */
     ServerTalk talk(Address server, boolean fits) {
         boolean cluster = fits && wanted.flag(ConfigKey.CLUSTER_ENABLED);
-        // others reach it past the deployment, so what it said before is never sure to hold
+        // Clients bypass the deployment, so a cached state is never reliable.
         return new ServerTalk(server, ServerTalk.defaultCredentials(wanted), cluster, System::nanoTime);
     }
 
@@ -72,15 +74,15 @@ public final class RunningServers extends Servers {
         return care == Care.FLUSH;
     }
 
-    // ---- who is there
+    // ---- discovery
 
     /**
-     * The places of all that are there, masters first.
+     * Discovers and validates the servers. Returns their definitions, masters first.
      *
-     * @param masters how many a test needs at least
-     * @param replicas how many each of so many masters needs at least
-     * @throws NotAllowedException when they are not what a test wants, or it may not use them so
-     * @throws UncheckedIOException when none of them answers
+     * @param masters the minimum number of masters
+     * @param replicas the minimum number of replicas of each of these masters
+     * @throws NotAllowedException if the servers do not meet the requirements and may not be changed
+     * @throws UncheckedIOException if no server responds
      */
     public List<Place> places(int masters, int replicas) {
         List<List<Address>> groups = groups();
@@ -118,7 +120,7 @@ public final class RunningServers extends Servers {
         return places;
     }
 
-    /** Each master with its replicas behind it. */
+    /** Returns one list per master, with its replicas after it. */
     private List<List<Address>> groups() {
         IOException failure = new IOException("No address is configured");
         for (Address server : first) {
@@ -170,7 +172,7 @@ public final class RunningServers extends Servers {
         return node.slots().isEmpty() ? Slots.COUNT : node.slots().get(0).first();
     }
 
-    /** The master that {@code server} is or follows, and its replicas. */
+    /** Returns the master of {@code server}'s replication group, followed by its replicas. */
     private List<Address> family(Address server, ServerTalk asked) throws IOException {
         String info = text(asked, "INFO", "replication");
         Optional<Address> master =
@@ -181,7 +183,7 @@ public final class RunningServers extends Servers {
                 talk.open();
                 List<Address> all = new ArrayList<>(family(master.get(), talk));
                 if (all.stream().noneMatch(known -> isSame(known, server))) {
-                    all.add(server); // it has not found its master yet
+                    all.add(server); // not connected to its master yet
                 }
                 return all;
             } finally {
@@ -196,7 +198,7 @@ public final class RunningServers extends Servers {
         return new Address(found.group(1), Integer.parseInt(found.group(2)));
     }
 
-    /** Whether both lead to the same server: replicas name their master as their owner does. */
+    /** Compares addresses after resolving them, because a replica may use another name for its master. */
     boolean isSame(Address one, Address other) {
         return one.port() == other.port() && (one.host().equals(other.host()) || ip(one).equals(ip(other)));
     }
@@ -205,13 +207,13 @@ public final class RunningServers extends Servers {
         try {
             return InetAddress.getByName(address.host()).getHostAddress();
         } catch (UnknownHostException e) {
-            return address.host(); // it is the name of nobody else then
+            return address.host(); // unresolvable, so compare by name
         }
     }
 
-    // ---- what a test may do
+    // ---- requirements
 
-    /** Refuses a server whose keys nobody may touch, where a test expects none. */
+    /** Rejects a non-empty server if the policy is {@code REFUSE}. */
     void checkData(ServerTalk talk, Address server) {
         long keys = care == Care.REFUSE ? talk.certainReport().facts().keys() : 0;
         if (keys > 0) {
@@ -221,7 +223,7 @@ public final class RunningServers extends Servers {
         }
     }
 
-    /** Refuses parameters and users that a server has not, where they may not be changed. */
+    /** Rejects differing parameters and additional users if the server may not be changed. */
     private void checkSettings(ServerTalk talk, Address server) {
         if (mayChange()) {
             return;
@@ -250,7 +252,7 @@ public final class RunningServers extends Servers {
         return key != null && key.sensitive() ? "(redacted)" : value;
     }
 
-    /** Tells a server what a test wants of it. */
+    /** Applies the required parameters and users. */
     void tellWanted(ServerTalk talk, Address server) {
         wantedParameters().forEach((name, value) -> {
             try {
@@ -267,7 +269,7 @@ public final class RunningServers extends Servers {
         });
     }
 
-    /** What differs from what nodes have that are told nothing. */
+    /** Returns the required parameters that differ from the embedded defaults. */
     private Map<String, String> wantedParameters() {
         Map<String, String> presets = new TreeMap<>();
         new ServerConfig().get(List.of("*"), presets::put);

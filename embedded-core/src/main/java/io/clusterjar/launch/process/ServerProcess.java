@@ -11,12 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A process of this machine that ends with this JVM at the latest, however that ends: between them stands a shell that
- * kills it when the JVM says nothing more.
- */
+/** A child process that cannot outlive this JVM. A guard shell kills it when the JVM's end of a pipe closes. */
 final class ServerProcess {
-    /** Tells the number of the process, then waits for its end, or for that of whoever holds the other side of fd 0. */
+    /** Prints the child's PID, then waits until the child exits or standard input closes. */
     private static final String GUARD = """
             exec 3<&0
             log=$1; shift
@@ -32,7 +29,7 @@ final class ServerProcess {
 
     private final Process guard;
     private final long pid;
-    /** Knows it from a later process of that number; empty when it ended at once. */
+    /** Protects against PID reuse; empty if the process exited immediately. */
     private final Optional<ProcessHandle> server;
 
     private ServerProcess(Process guard, long pid) {
@@ -46,10 +43,10 @@ final class ServerProcess {
     }
 
     /**
-     * Starts it.
+     * Starts the command.
      *
-     * @param log where all goes that it prints, a file in that directory
-     * @throws UncheckedIOException when that cannot be
+     * @param log the file in {@code directory} that receives all output
+     * @throws UncheckedIOException if it cannot be started
      */
     static ServerProcess start(Path directory, String log, List<String> command) {
         List<String> words = new ArrayList<>(List.of("sh", "-c", GUARD, "sh", log));
@@ -75,12 +72,11 @@ final class ServerProcess {
         return guard.isAlive();
     }
 
-    /** How it ended: 0 in order. */
     int exitCode() {
         return guard.exitValue();
     }
 
-    /** Sends a signal, as in {@code STOP}, if it lives. */
+    /** Sends a signal, such as {@code STOP}, if the process is alive. */
     void signal(String name) {
         if (server.filter(ProcessHandle::isAlive).isEmpty()) {
             return;
@@ -98,7 +94,7 @@ final class ServerProcess {
         }
     }
 
-    /** Waits for its end; whether it came in time. */
+    /** Returns true if the process exits within the timeout. */
     boolean awaitEnd(long time, TimeUnit unit) {
         try {
             return guard.waitFor(time, unit);
@@ -108,7 +104,7 @@ final class ServerProcess {
         }
     }
 
-    /** Kills it; when this returns it is gone, and its ports are free. */
+    /** Kills the process and waits until it has exited and released its ports. */
     void kill() {
         server.ifPresent(ProcessHandle::destroyForcibly);
         awaitEnd(KILL_TIMEOUT_S, TimeUnit.SECONDS);

@@ -16,16 +16,16 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a real server says when it is asked past the network of its deployment, and how it is brought back to what it was
- * before.
- */
+/** Queries and configures a {@code redis-server} over a control connection that bypasses the deployment's network. */
 final class ServerTalk {
-    /** What it said last is good that long, if nothing was passed on meanwhile. */
+    /** Lifetime of a cached report if there has been no traffic. */
     private static final long FRESH_NS = 5_000_000;
-    /** How long a reply may take: a busy machine is no reason to give a server up. */
+    /** Reply timeout, long enough for a busy machine. */
     private static final int PATIENCE_MS = 10_000;
-    /** After it was silent for so long it is not asked again how it stands for a while: it is busy, or stopped. */
+    /**
+     * Timeout for state queries. After it, the server is assumed to be busy or suspended and is not queried for a
+     * while.
+     */
     private static final int REPORT_PATIENCE_MS = 250;
 
     private static final long SILENCE_NS = 500_000_000;
@@ -46,7 +46,7 @@ final class ServerTalk {
 
     private @Nullable Control control;
     private boolean over;
-    /** Whether nobody is there who could answer. */
+    /** True if the last state query could not connect. */
     private boolean gone;
 
     private Report report = Report.NONE;
@@ -55,10 +55,10 @@ final class ServerTalk {
     private long silentUntilNs = Long.MIN_VALUE;
 
     /**
-     * Says nothing yet.
+     * Creates a controller without connecting.
      *
      * @param credentials the arguments of {@code AUTH}, or none
-     * @param traffic another number whenever all may stand otherwise
+     * @param traffic a counter that changes whenever the server's state may have changed
      */
     ServerTalk(Address server, List<String> credentials, boolean cluster, LongSupplier traffic) {
         this.server = server;
@@ -72,24 +72,24 @@ final class ServerTalk {
         return config.password().isEmpty() ? List.of() : List.of(config.password());
     }
 
-    /** Connects; fails when it does not answer, or wants another password. */
+    /** Connects and authenticates. */
     void open() throws IOException {
         control(PATIENCE_MS);
     }
 
-    /** Whether who answers is the process of that number, and no other server that was faster at its port. */
+    /** Returns true if the server has this PID, and is not another one that bound the port first. */
     boolean isProcess(long pid) throws IOException {
         String said = ask(PATIENCE_MS, open -> text(open.ask("INFO", "server")));
         return said.contains("process_id:" + pid + "\r");
     }
 
-    /** Ends it for good; {@link #report} goes on with what was said last. */
+    /** Closes the connection permanently. {@link #report} keeps returning the last state. */
     void end() {
         over = true;
         hangUp();
     }
 
-    /** Its reply as Java knows it; an error is thrown. */
+    /** Sends a command and returns the decoded reply. An error reply is thrown. */
     @Nullable
     Object ask(String... words) {
         try {
@@ -101,19 +101,19 @@ final class ServerTalk {
     }
 
     /**
-     * Its reply to somebody who stands beside it, as bytes.
+     * Executes an in-process call and returns the RESP reply.
      *
-     * @throws IllegalStateException when there is none
+     * @throws IllegalStateException if the server does not reply
      */
     byte[] execute(Args words) {
         GuestRequest request = new GuestRequest(words);
         try {
-            if (control != null) { // the server may have ended it
+            if (control != null) { // the server may have closed the connection
                 var unused = ask(PATIENCE_MS, open -> open.ask(new byte[][] {PING}));
             }
             return request.send(control(PATIENCE_MS));
         } catch (IOException e) {
-            hangUp(); // it may have done what it was asked for: nobody asks again
+            hangUp(); // no retry: the command may have been executed
             throw new IllegalStateException(server + " did not reply: " + e.getMessage(), e);
         } finally {
             if (request.spoils()) {
@@ -122,15 +122,14 @@ final class ServerTalk {
         }
     }
 
-    /** Something that is asked over a connection. */
     @FunctionalInterface
     private interface Question<T> {
         T ask(Control open) throws IOException;
     }
 
     /**
-     * Asks something that may be asked twice: over another connection if the server has ended the one that was there,
-     * as {@code CLIENT KILL} and {@code timeout} let it.
+     * Runs an idempotent query. Retries once on a new connection if the server has closed the old one, as after
+     * {@code CLIENT KILL} or {@code timeout}.
      */
     private <T> T ask(int patienceMs, Question<T> question) throws IOException {
         boolean kept = control != null;
@@ -155,7 +154,7 @@ final class ServerTalk {
         }
     }
 
-    /** The connection, where a reply may take so long. */
+    /** Returns the connection with the given reply timeout, and connects if necessary. */
     private Control control(int patienceMs) throws IOException {
         Control open = control;
         if (open == null) {
@@ -187,9 +186,11 @@ final class ServerTalk {
         }
     }
 
-    // ---- how it stands
+    // ---- state
 
-    /** How it stands now; what it said last when it does not answer, but for how far it is. */
+    /**
+     * Returns the current state. If the server does not respond, returns the last state without replication progress.
+     */
     Report report() {
         long nowNs = System.nanoTime();
         boolean fresh = reportedTraffic == traffic.getAsLong() && nowNs - reportedNs < FRESH_NS;
@@ -206,7 +207,7 @@ final class ServerTalk {
         return report;
     }
 
-    /** How it stands now, for whom no earlier answer will do; fails when it does not answer. */
+    /** Returns the current state, bypassing the cache. Throws if the server does not respond. */
     Report certainReport() {
         try {
             askAll(PATIENCE_MS);
@@ -230,7 +231,6 @@ final class ServerTalk {
         gone = false;
     }
 
-    /** Whether nobody was there any more when it was asked last. */
     boolean isGone() {
         return gone;
     }
@@ -239,13 +239,12 @@ final class ServerTalk {
         return reply instanceof String text ? text : "";
     }
 
-    // ---- what it goes by
+    // ---- settings
 
     /**
-     * What was told to a server, and can be told it again.
+     * A server's restorable settings.
      *
-     * @param parameters values by name
-     * @param users rules by name
+     * @param users the ACL rules by user name
      */
     record Settings(Map<String, String> parameters, Map<String, String> users) {
         static final Settings NONE = new Settings(Map.of(), Map.of());
@@ -255,7 +254,7 @@ final class ServerTalk {
         return new Settings(parameters(), users());
     }
 
-    /** Removes all data, if it is a master: its replicas follow. */
+    /** Deletes cached scripts and, on a master, all keys and functions. */
     void flush() {
         if (certainReport().facts().master()) {
             ask("FLUSHALL");
@@ -264,7 +263,6 @@ final class ServerTalk {
         ask("SCRIPT", "FLUSH");
     }
 
-    /** Gives parameters the values that they had then. */
     void restoreParameters(Settings then) {
         parameters().forEach((name, value) -> {
             String first = then.parameters.get(name);
@@ -274,7 +272,7 @@ final class ServerTalk {
         });
     }
 
-    /** Gives users the rules that they had then, and removes those that came later. */
+    /** Restores the users' rules and deletes users that were added since. */
     void restoreUsers(Settings then) {
         Map<String, String> now = users();
         now.keySet().stream()
@@ -287,7 +285,7 @@ final class ServerTalk {
         });
     }
 
-    /** Lets a user have these rules and no others. */
+    /** Replaces all rules of a user. */
     void defineUser(String name, String rules) {
         ask(("ACL SETUSER " + name + " reset " + rules).strip().split(" +"));
     }
@@ -299,11 +297,10 @@ final class ServerTalk {
                 all.put(String.valueOf(flat.get(i)), String.valueOf(flat.get(i + 1)));
             }
         }
-        all.keySet().removeAll(Set.of("replicaof", "slaveof")); // they are told in other words
+        all.keySet().removeAll(Set.of("replicaof", "slaveof")); // set with REPLICAOF, not CONFIG SET
         return all;
     }
 
-    /** The rules of its users by their names. */
     Map<String, String> users() {
         Map<String, String> all = new TreeMap<>();
         if (ask("ACL", "LIST") instanceof List<?> lines) {

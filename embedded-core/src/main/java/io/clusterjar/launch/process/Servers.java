@@ -10,13 +10,13 @@ import io.clusterjar.runtime.SteppedWorld;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The real servers of one deployment: what they have in common. */
+/** Base class for the {@code redis-server} instances of one deployment. */
 abstract sealed class Servers permits Processes, RunningServers {
     private volatile @Nullable List<CommandSpec> commands;
 
     /**
-     * The commands as one of our own nodes knows them. Any thread may ask, but none that others wait for: a first node
-     * takes its time, and real servers whose network stands still meanwhile take each other for dead.
+     * Returns the command table of an embedded node. Must not be called on an event loop: the first call starts a node,
+     * and {@code redis-server} processes whose relays stall meanwhile would mark each other as failed.
      */
     final List<CommandSpec> commands() {
         List<CommandSpec> known = commands;

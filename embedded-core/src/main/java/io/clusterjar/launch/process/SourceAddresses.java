@@ -33,7 +33,7 @@ public final class SourceAddresses {
                         .findFirst();
     }
 
-    /** Returns whether a socket can be bound to {@code address}. */
+    /** Returns true if a socket can be bound to {@code address}. */
     public static boolean isLocal(String address) {
         try (Socket probe = new Socket()) {
             probe.bind(new InetSocketAddress(address, 0));

@@ -1,4 +1,7 @@
-/** Real servers in the places of nodes of ours: processes of this machine, or servers that somebody else has started. */
+/**
+ * Backs nodes with {@code redis-server}: {@link io.clusterjar.launch.process.Processes} starts child processes, and
+ * {@link io.clusterjar.launch.process.RunningServers} attaches to external servers. Must not depend on the public API.
+ */
 @NullMarked
 package io.clusterjar.launch.process;
 

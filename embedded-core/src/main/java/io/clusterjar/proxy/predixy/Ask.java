@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of a client, or a part of one that is for several servers. It is kept until it is answered, for it may have
- * to wait, or to be sent again to another server.
+ * A client request, or one part of a split request. Retained until it is answered, because it may be deferred or
+ * redirected.
  */
 final class Ask extends Pending {
     private static final byte[] LOST = Bytes.latin1("-ERR server connection close\r\n");
@@ -18,19 +18,19 @@ final class Ask extends Pending {
     final ProxyClient client;
     final ProxyCommand command;
     final byte[] request;
-    /** Where the key that decides about its server is within the request. */
+    /** Offset of the routing key in the encoded request. */
     final int keyOffset;
 
     final int keyLength;
     final Turn turn;
-    /** Which part of its turn it is. */
+    /** Index among the parts of a split request. */
     final int part;
 
     final long createdNs;
     int redirects;
-    /** Which group of servers a SCAN of all of them has come to; -1 for any other request. */
+    /** Index of the group that a {@code SCAN} has reached; -1 for other requests. */
     int scannedGroup = -1;
-    /** Over which it was sent last. */
+    /** The connection that the request was last sent on. */
     @Nullable
     Line line;
 
@@ -49,7 +49,7 @@ final class Ask extends Pending {
         return Bytes.text(request, keyOffset, keyLength);
     }
 
-    /** The same request with another word where its key is. */
+    /** Returns a copy with the routing key replaced. */
     Ask withKey(String key) {
         int head = keyOffset;
         while (request[head] != '$') {
@@ -64,7 +64,7 @@ final class Ask extends Pending {
         return new Ask(client, command, out.toBytes(), place, key.length(), turn, part);
     }
 
-    /** The same request for several servers, whose replies will make one. */
+    /** Returns one copy per server. Their replies are merged. */
     List<Ask> forEach(int servers) {
         turn.merge = new Merge(command.deed(), servers);
         List<Ask> parts = new ArrayList<>(servers);

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Who may do what through the proxy: a password opens a {@link Right}, and who has none has that without a password. */
+/** The proxy's access control: maps passwords to {@link Right}s. */
 final class Authority {
     /**
-     * What a client may do. The password and the prefixes have one char per byte.
+     * The permissions of a client. The password and prefixes have one char per byte.
      *
-     * @param password opens it; empty for those who give none
-     * @param access the most that his commands may do
-     * @param readable beginnings of the keys that he may read; none for all keys
-     * @param writable beginnings of the keys that he may change; none for all keys
+     * @param password empty for unauthenticated clients
+     * @param access the highest permitted access level
+     * @param readable prefixes of readable keys; empty for all keys
+     * @param writable prefixes of writable keys; empty for all keys
      */
     record Right(String password, Access access, List<String> readable, List<String> writable) {
         static final Right ALL = new Right("", Access.ADMIN, List.of(), List.of());
 
-        /** Whether he may run {@code command} on the key that decides about its server. */
+        /** Returns true if {@code command} is permitted on the given routing key. */
         boolean allows(ProxyCommand command, byte[] buffer, int offset, int length) {
             if (command.access().compareTo(access) > 0) {
                 return false;
@@ -44,7 +44,7 @@ final class Authority {
 
     private final List<Right> rights = new ArrayList<>();
 
-    /** What {@code Authority { .. }} says; without it everybody may do everything. */
+    /** Parses the {@code Authority} block. Without one, everything is permitted. */
     static Authority of(@Nullable ConfNode node) {
         Authority authority = new Authority();
         if (node != null) {
@@ -87,18 +87,17 @@ final class Authority {
                 node.rawValue(), access, readable == null ? both : readable, writable == null ? both : writable);
     }
 
-    /** Whether there are passwords at all. */
     boolean hasPasswords() {
         return !rights.isEmpty();
     }
 
-    /** What those may do who have given no password; null when they have to. */
+    /** Returns the permissions of unauthenticated clients, or null if a password is required. */
     @Nullable
     Right withoutPassword() {
         return rights.isEmpty() ? Right.ALL : byPassword(new byte[0]);
     }
 
-    /** What a password opens; null for a wrong one. */
+    /** Returns null for a wrong password. */
     @Nullable
     Right byPassword(byte[] given) {
         Right found = null;

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a Redis Cluster: asks any of them for {@code CLUSTER NODES}, and keeps a group for each master. */
+/** A pool of Redis Cluster nodes. Polls {@code CLUSTER NODES} on a random node and keeps one group per master. */
 final class ClusterPool extends ServerPool {
     private final @Nullable ServerGroup[] owners = new ServerGroup[Slots.COUNT];
     private final Map<String, ServerGroup> byMaster = new HashMap<>();
-    /** Whether it has begun anew, and nobody has said yet who is there. */
+    /** True from a reset until the first {@code CLUSTER NODES} reply. */
     private boolean isNew;
 
     ClusterPool(PredixyConfig config, NodePorts ports, ProxyStats stats) {
@@ -57,8 +57,8 @@ final class ClusterPool extends ServerPool {
     }
 
     /**
-     * Nodes that had been added are gone: whom it asks for a slot says who has it, and each server is asked whether it is
-     * there. predixy itself never forgets one.
+     * Clears the slot map and probes every server, because a reset removes added nodes. Servers that refuse the
+     * connection are dropped. predixy itself never drops a server.
      */
     @Override
     void beginAnew() {
@@ -79,7 +79,7 @@ final class ClusterPool extends ServerPool {
         }
     }
 
-    /** A line of CLUSTER NODES that names a place. */
+    /** A line of {@code CLUSTER NODES} that has a usable address. */
     private record Node(
             String id, Address address, boolean isMaster, boolean isSound, String master, List<String> slots) {
         static @Nullable Node parse(String line, PoolServer asked) {
@@ -111,7 +111,7 @@ final class ClusterPool extends ServerPool {
 
     private void learn(PoolServer asked, RespValue reply) {
         if (!(reply instanceof RespValue.Bulk text)) {
-            return; // it is no cluster yet, or loads its data
+            return; // not in cluster mode yet, or still loading
         }
         isNew = false;
         List<PoolServer> replicas = new ArrayList<>();
@@ -149,7 +149,7 @@ final class ClusterPool extends ServerPool {
         return byMaster.computeIfAbsent(master, this::newGroup);
     }
 
-    /** {@code 0-5460}, {@code 7}, or in brackets one that is on its way, which changes nothing yet. */
+    /** Parses {@code 0-5460} or {@code 7}. Ignores migrating slots, which are in brackets. */
     private void own(ServerGroup group, String slots) {
         if (!slots.startsWith("[")) {
             int dash = slots.indexOf('-');

@@ -6,18 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A line of {@code predixy.conf} with what stands within its braces.
+ * An entry of {@code predixy.conf}, with its nested block.
  *
- * @param place file and line, for messages
- * @param key its first word; in lists {@code +} or {@code -}
- * @param rawValue the value with one char per byte, as passwords and key prefixes need it; may be empty
- * @param children the lines within its braces
+ * @param place the file and line, for error messages
+ * @param key the first token; {@code +} or {@code -} in lists
+ * @param rawValue the value with one char per byte, as passwords and key prefixes require; may be empty
  */
 record ConfNode(String place, String key, String rawValue, List<ConfNode> children) {
     /** predixy scans numbers with {@code sscanf}, which ignores any text after the digits. */
     private static final Pattern NUMBER = Pattern.compile("\\s*\\+?0*(\\d{1,18})(?!\\d)");
 
-    /** Returns the value as text. */
     String value() {
         return ConfigSource.readable(rawValue);
     }
@@ -31,7 +29,6 @@ record ConfNode(String place, String key, String rawValue, List<ConfNode> childr
         return new IllegalArgumentException(place + ": " + said + " " + why);
     }
 
-    /** A number within a range. */
     int number(int least, int most) {
         Matcher digits = NUMBER.matcher(rawValue);
         long number = digits.lookingAt() ? Long.parseLong(digits.group(1)) : -1;
@@ -48,7 +45,7 @@ record ConfNode(String place, String key, String rawValue, List<ConfNode> childr
         return rawValue.equalsIgnoreCase("true");
     }
 
-    /** A time in microseconds: {@code 5}, {@code 5s}, {@code 5ms}, {@code 5us}. */
+    /** Parses {@code 5}, {@code 5s}, {@code 5ms} or {@code 5us}. The default unit is seconds. */
     long durationUs() {
         Matcher parts = Pattern.compile("\\+?(\\d{1,12})\\s*(s|ms?|us?)?", Pattern.CASE_INSENSITIVE)
                 .matcher(rawValue);
@@ -59,7 +56,7 @@ record ConfNode(String place, String key, String rawValue, List<ConfNode> childr
         return Long.parseLong(parts.group(1)) * (unit.startsWith("s") ? 1_000_000L : unit.startsWith("m") ? 1000L : 1L);
     }
 
-    /** A size in bytes: {@code 100}, {@code 100K}, {@code 2GB}; negative when the text is none. */
+    /** Parses {@code 100}, {@code 100K} or {@code 2GB}. Returns -1 for an invalid size. */
     static long bytes(String value) {
         Matcher parts = Pattern.compile("\\+?(\\d{1,12})\\s*(?:([KMG])?B?)", Pattern.CASE_INSENSITIVE)
                 .matcher(value);
@@ -70,7 +67,7 @@ record ConfNode(String place, String key, String rawValue, List<ConfNode> childr
         return Long.parseLong(parts.group(1)) << 10 * (" KMG".indexOf(unit.isEmpty() ? " " : unit));
     }
 
-    /** The lines within its braces, which it must have. */
+    /** Returns the nested entries, or throws if there are none. */
     List<ConfNode> scope() {
         if (children.isEmpty()) {
             throw refusal("requires a block in braces");

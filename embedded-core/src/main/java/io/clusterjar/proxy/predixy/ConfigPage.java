@@ -4,12 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The parameters that CONFIG shows and changes while the proxy runs. */
+/** The proxy's {@code CONFIG} command and its parameters. */
 final class ConfigPage {
     private static final String MAX_MEMORY = "MaxMemory";
     private static final String CLIENT_TIMEOUT = "ClientTimeout";
 
-    /** In the order in which they are shown. */
     private final Map<String, String> values = new LinkedHashMap<>();
 
     ConfigPage(PredixyConfig config) {
@@ -38,7 +37,7 @@ final class ConfigPage {
         return Long.parseLong(values.getOrDefault(CLIENT_TIMEOUT, "0")) * 1_000_000_000L;
     }
 
-    /** The reply, without the end of its last line. */
+    /** Returns the reply without its final CRLF. */
     String answer(List<String> words, Runnable resetStats) {
         switch (words.get(1).toLowerCase(java.util.Locale.ROOT)) {
             case "get" -> {
@@ -83,7 +82,7 @@ final class ConfigPage {
         return !changed.isEmpty();
     }
 
-    /** The value as it is shown; empty when it cannot be set, or not to that. */
+    /** Returns the normalised value, or an empty string if it is invalid or the parameter is read-only. */
     private static String changed(String name, String value) {
         if (name.equals(MAX_MEMORY)) {
             long bytes = ConfNode.bytes(value);

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where servers stand, by the beginnings of their addresses, and from where the local one likes to read. */
+/** Assigns servers to data centres by address prefix, and holds the read policy of the local data centre. */
 final class DataCenters {
     private static final Preference NEVER = new Preference(0, 0);
 
     /**
-     * How one data centre sees another.
+     * The read policy for one data centre.
      *
-     * @param priority the highest is read from, 0 never
-     * @param weight the share among those of the same priority
+     * @param priority reads go to the highest priority; 0 disables reads
+     * @param weight the share among data centres of equal priority
      */
     record Preference(int priority, int weight) {}
 
@@ -27,7 +27,7 @@ final class DataCenters {
         this.local = local;
     }
 
-    /** What {@code DataCenter { .. }} says; null when there is none. */
+    /** Parses the {@code DataCenter} block. Returns null if there is none. */
     static @Nullable DataCenters of(String fileName, @Nullable ConfNode node, String local) {
         if (node == null) {
             if (!local.isEmpty()) {
@@ -83,7 +83,7 @@ final class DataCenters {
         return center;
     }
 
-    /** The centre of an address, by the longest beginning that fits; empty for none. */
+    /** Returns the data centre with the longest matching prefix, or an empty string. */
     String of(String address) {
         String found = "";
         int longest = -1;
@@ -98,7 +98,6 @@ final class DataCenters {
         return found;
     }
 
-    /** How the local one sees another. */
     Preference preference(String name) {
         Center own = centers.get(local);
         return own == null ? NEVER : own.policy.getOrDefault(name, NEVER);

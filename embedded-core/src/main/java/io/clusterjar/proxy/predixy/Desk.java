@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Where each request is judged, answered by the proxy itself or sent to a server, and where replies come back. */
+/** Authorises requests, executes them locally or forwards them to a server, and routes the replies back. */
 final class Desk {
     private static final int MAX_REDIRECTS = 3;
     private static final byte[] ASKING = RespWriter.request("asking");
@@ -52,7 +52,6 @@ final class Desk {
         return own;
     }
 
-    // ---- requests
 
     void deliver(Ask ask) {
         pool.stats.requests++;
@@ -103,7 +102,7 @@ final class Desk {
         return ask.command.isPrivate() ? server.reserve(database) : server.share(database);
     }
 
-    /** Sends it over this connection; null when there was none to be had. */
+    /** Sends a request, or replies with an error if the connection is null. */
     void send(Ask ask, @Nullable Line line) {
         if (line == null) {
             answer(ask, "-ERR no server connection avaliable");
@@ -115,9 +114,8 @@ final class Desk {
         line.send(ask, ask.request);
     }
 
-    // ---- replies
 
-    /** The proxy's own answer: a line without its end. */
+    /** Replies locally with {@code line} plus CRLF. */
     void answer(Ask ask, String line) {
         byte[] reply = Bytes.latin1(line + "\r\n");
         replied(ask, reply, 0, reply.length);
@@ -146,19 +144,22 @@ final class Desk {
         if (!own.monitors.isEmpty()) {
             own.note(ask, line == null ? null : line.server, (nowNs() - ask.createdNs) / 1000);
         }
-        if (line != null) { // else nothing has begun that could end
+        if (line != null) { // a local reply does not change the session state
             ask.client.session.replied(ask, buffer, offset, length);
         }
     }
 
-    /** Follows {@code MOVED} and {@code ASK}, of which a client hears only when they do not end. */
+    /**
+     * Follows {@code MOVED} and {@code ASK}. Returns false if the client must get the error, as after too many
+     * redirects.
+     */
     private boolean redirected(Ask ask, byte[] buffer, int offset, int length) {
         boolean moved = Bytes.startsWith(buffer, offset, length, "-MOVED ");
         if (!moved && !Bytes.startsWith(buffer, offset, length, "-ASK ") || ++ask.redirects > MAX_REDIRECTS) {
             return false;
         }
         if (ask.command.isPrivate() && ask.client.session.listens()) {
-            return false; // he could not wait elsewhere without leaving his channels
+            return false; // switching servers would drop the client's subscriptions
         }
         String[] words = Bytes.text(buffer, offset, length - 2).split(" ");
         PoolServer server = words.length < 3 ? null : serverAt(words[2]);
@@ -175,7 +176,7 @@ final class Desk {
         return true;
     }
 
-    /** Null for no place at all: scripts may answer with errors that only begin as redirects do. */
+    /** Returns null for an invalid address. A script can return an error that only resembles a redirect. */
     private @Nullable PoolServer serverAt(String place) {
         try {
             return pool.findOrAdd(PredixyConfig.address(null, place), false, "");
@@ -184,7 +185,7 @@ final class Desk {
         }
     }
 
-    /** What is said before a request that was sent on by ASK. */
+    /** An {@code ASKING} request, whose reply is discarded. */
     private static final class Unheard extends Pending {
         @Override
         public void onReply(byte[] buffer, int offset, int length) {}

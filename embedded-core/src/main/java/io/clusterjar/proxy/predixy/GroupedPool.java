@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Masters without a cluster, each with its replicas: a fixed list, or what sentinels say. */
+/** A pool of master-replica groups without a cluster, taken from a fixed list or discovered through sentinels. */
 final class GroupedPool extends ServerPool {
     private final List<PoolServer> sentinels = new ArrayList<>();
 
@@ -28,7 +28,7 @@ final class GroupedPool extends ServerPool {
             Role role = Role.MASTER;
             for (Seed seed : each.seeds()) {
                 PoolServer server = findOrAdd(seed.address(), true, seed.password());
-                if (server != null && server.group != group) { // one may stand for several
+                if (server != null && server.group != group) { // one address may replace several configured servers
                     server.online = fixed;
                     server.role = fixed ? role : Role.UNKNOWN;
                     group.add(server);
@@ -84,7 +84,7 @@ final class GroupedPool extends ServerPool {
         return (int) Math.floorMod(hash, (long) groups.size());
     }
 
-    /** Where it is first; {@code to} when it is not there. */
+    /** Returns the first index of the character, or {@code to}. */
     private static int find(byte[] buffer, int from, int to, char wanted) {
         int at = from;
         while (at < to && buffer[at] != (byte) wanted) {
@@ -93,7 +93,7 @@ final class GroupedPool extends ServerPool {
         return at;
     }
 
-    /** What {@code atol} makes of it: the number that it begins with, or 0. */
+    /** Parses a leading number, or returns 0, like C's {@code atol}. */
     private static long number(byte[] buffer, int from, int to) {
         boolean negative = from < to && buffer[from] == '-';
         int at = from < to && (negative || buffer[from] == '+') ? from + 1 : from;
@@ -104,7 +104,6 @@ final class GroupedPool extends ServerPool {
         return negative ? -value : value;
     }
 
-    // ---- sentinels
 
     @Override
     void refresh() {
@@ -153,7 +152,7 @@ final class GroupedPool extends ServerPool {
         }
     }
 
-    /** The places in a list of maps that have {@code ip} and {@code port}. */
+    /** Extracts the addresses from a list of maps with {@code ip} and {@code port}. */
     private static List<Address> addresses(RespValue reply) {
         List<Address> found = new ArrayList<>();
         if (reply instanceof RespValue.Array list) {

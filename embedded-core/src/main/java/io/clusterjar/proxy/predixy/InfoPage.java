@@ -7,7 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** What INFO says. */
+/** Builds the proxy's {@code INFO} reply. */
 final class InfoPage {
     private static final String VERSION = "7.0.1";
     private static final DateTimeFormatter TIME =
@@ -23,7 +23,7 @@ final class InfoPage {
         startedSeconds = desk.pool.ports.clock().nowMs() / 1000;
     }
 
-    /** The page that a request wants; an error when it begins with a dash. */
+    /** Returns the requested sections, or an error that starts with {@code -}. */
     String of(List<String> words) {
         String section = words.size() > 1 ? words.get(1).toLowerCase(Locale.ROOT) : "all";
         return switch (section) {

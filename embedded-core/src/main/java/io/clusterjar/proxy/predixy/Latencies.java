@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** A latency monitor: how long the commands took that it looks at, counted by spans of time. */
+/** A predixy latency monitor: a histogram of the durations of selected commands. */
 final class Latencies {
     /**
-     * What to look at.
+     * A {@code LatencyMonitor} block.
      *
-     * @param name what INFO calls it
-     * @param commands names of commands
-     * @param spansUs ends of the spans, ascending
+     * @param spansUs the upper bounds of the buckets, ascending
      */
     record Plan(String name, Set<String> commands, long[] spansUs) {
         static Plan of(ConfNode node, ProxyCommands known) {
@@ -55,7 +53,7 @@ final class Latencies {
     }
 
     private final Plan plan;
-    /** One more than there are spans: the last has what took longer. */
+    /** One count per bucket, plus an overflow bucket. */
     private final long[] counts;
 
     private final long[] totalsUs;
@@ -84,7 +82,7 @@ final class Latencies {
         Arrays.fill(totalsUs, 0);
     }
 
-    /** Its table, a line for each span that has something. */
+    /** Prints one line per non-empty bucket. */
     void print(StringBuilder out) {
         long count = Arrays.stream(counts).sum();
         long total = Arrays.stream(totalsUs).sum();

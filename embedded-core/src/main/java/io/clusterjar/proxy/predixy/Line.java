@@ -10,8 +10,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection of the proxy to a server, for one database: shared by all clients, or lent to one as long as he is in a
- * transaction, listens to channels or waits in a blocking command.
+ * A server connection for one database. It is either shared by all clients, or dedicated to one client during a
+ * transaction, subscription or blocking command.
  */
 final class Line implements Upstream.Owner {
     final PoolServer server;
@@ -20,7 +20,7 @@ final class Line implements Upstream.Owner {
     private final ServerPool pool;
     private final Upstream link;
     private @Nullable ProxyClient client;
-    /** Whether the proxy itself gave it up, for which the server is not to blame. */
+    /** True if the proxy closed the connection, which does not count as a server failure. */
     private boolean givenUp;
 
     Line(ServerPool pool, PoolServer server, int database, boolean isPrivate) {
@@ -54,7 +54,7 @@ final class Line implements Upstream.Owner {
         link.send(new Greeting(wanted), request, 0, request.length);
     }
 
-    /** What a new connection is told. One that the server does not let in is of no use. */
+    /** A handshake command. An unexpected reply closes the connection. */
     private final class Greeting extends Pending {
         private final String wanted;
 
@@ -82,7 +82,7 @@ final class Line implements Upstream.Owner {
         link.send(pending, request, 0, request.length);
     }
 
-    /** Who has it for himself. */
+    /** Returns the client that the connection is dedicated to, or null. */
     @Nullable
     ProxyClient client() {
         return client;
@@ -96,13 +96,13 @@ final class Line implements Upstream.Owner {
         return link.hasEnded();
     }
 
-    /** Ends it; who waits hears so. */
+    /** Closes the connection and fails its pending requests. */
     void giveUp() {
         givenUp = true;
         link.end(Loss.RESET);
     }
 
-    /** The same because the deployment begins anew: nothing that is on its way arrives any more. */
+    /** Like {@link #giveUp}, but also discards data in flight. Used when the deployment is reset. */
     void abort() {
         givenUp = true;
         link.abort();
@@ -121,7 +121,7 @@ final class Line implements Upstream.Owner {
         pool.stats.receivedFromServers += count;
     }
 
-    /** Messages of channels come unasked. */
+    /** Consumes Pub/Sub messages, which have no request. */
     @Override
     public boolean takes(Upstream from, byte[] buffer, int offset, int length) {
         ProxyClient listener = client;
@@ -144,7 +144,7 @@ final class Line implements Upstream.Owner {
     public void onEnd(Upstream ended, Loss loss) {
         server.ended(this, !givenUp && loss != Loss.TIMED_OUT && loss != Loss.NONSENSE);
         ProxyClient owner = client;
-        // Who waits in a blocking command hears that it has failed, and stays.
+        // A client in a blocking command gets an error and stays connected.
         if (owner != null && (owner.session.isInTransaction() || owner.session.listens())) {
             owner.leaveAfterReplies();
         }

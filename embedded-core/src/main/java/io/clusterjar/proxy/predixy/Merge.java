@@ -5,7 +5,7 @@ import io.clusterjar.protocol.RespWriter;
 import io.clusterjar.proxy.predixy.ProxyCommand.Deed;
 import java.util.Arrays;
 
-/** The replies to the parts of a request, until they make one. */
+/** Collects the replies to the parts of a split request and merges them. */
 final class Merge {
     private static final byte[] NOTHING = Bytes.latin1("$-1\r\n");
 
@@ -19,13 +19,12 @@ final class Merge {
         missing = parts;
     }
 
-    /** Takes the reply to a part; whether it was the last one. */
+    /** Adds the reply to a part. Returns true if it was the last one. */
     boolean take(int part, byte[] buffer, int offset, int length) {
         replies[part] = Arrays.copyOfRange(buffer, offset, offset + length);
         return --missing == 0;
     }
 
-    /** The reply to the whole. */
     byte[] reply() {
         return switch (deed) {
             case MGET -> array();
@@ -36,7 +35,7 @@ final class Merge {
         };
     }
 
-    /** Each part has brought an array of one; where a server has failed, its error stands in the place of the value. */
+    /** Concatenates one-element arrays. The error of a failed server takes the place of its value. */
     private byte[] array() {
         RespWriter out = new RespWriter();
         out.array(replies.length);
@@ -52,7 +51,7 @@ final class Merge {
         return out.toBytes();
     }
 
-    /** Where a server has failed it has counted nothing. */
+    /** Adds the integer replies. A failed server counts as 0. */
     private byte[] sum() {
         long sum = 0;
         for (byte[] reply : replies) {

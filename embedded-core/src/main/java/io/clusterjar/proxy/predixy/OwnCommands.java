@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the proxy answers itself, or asks several servers for. */
+/** The commands that the proxy executes itself or spreads over several servers. */
 final class OwnCommands {
     private static final int GROUP_MASK = (1 << ServerPool.GROUP_BITS) - 1;
 
@@ -31,12 +31,11 @@ final class OwnCommands {
         return config;
     }
 
-    /** All that INFO says. */
     String info() {
         return info.of(List.of("info"));
     }
 
-    /** Whether it has answered, or has sent it where it belongs. */
+    /** Returns true if the request was handled, or false if it must be forwarded normally. */
     boolean answers(Ask ask) {
         String key = ask.command.deed() == Deed.PASS ? "" : ask.key();
         switch (ask.command.deed()) {
@@ -94,7 +93,7 @@ final class OwnCommands {
         return page.startsWith("-") ? page : bulk(page);
     }
 
-    /** A reply without the end of its last line; as in all of them, a char is a byte. */
+    /** Encodes a bulk string without its final CRLF, with one char per byte. */
     static String bulk(String text) {
         String sent = Bytes.text(Bytes.utf8(text));
         return "$" + sent.length() + "\r\n" + sent;
@@ -106,7 +105,7 @@ final class OwnCommands {
         monitors.forEach(Latencies::reset);
     }
 
-    /** How long a request took, and who was slow. */
+    /** Records the latency of a request, globally and for its server. */
     void note(Ask ask, @Nullable PoolServer server, long elapsedUs) {
         for (int i = 0; i < monitors.size(); i++) {
             monitors.get(i).add(ask.command, elapsedUs);
@@ -116,7 +115,7 @@ final class OwnCommands {
         }
     }
 
-    // ---- SCRIPT LOAD goes to all, for nobody knows where the script will run
+    // ---- SCRIPT LOAD goes to every server, because the script may run on any of them
 
     private void script(Ask ask, String key) {
         if (!key.equalsIgnoreCase("load")) {
@@ -134,7 +133,7 @@ final class OwnCommands {
         }
     }
 
-    // ---- SCAN goes from group to group; the cursor's lowest bits say which one is next
+    // ---- SCAN visits the groups in turn; the cursor's low bits hold the group index
 
     private void scan(Ask ask, String key) {
         long cursor = key.matches("\\d{1,19}") ? Long.parseUnsignedLong(key) : 0;
@@ -152,14 +151,14 @@ final class OwnCommands {
             desk.answer(ask, "*2\r\n$1\r\n0\r\n*0");
             return;
         }
-        // one that has no master any more is left out, and the next one begins at its beginning
+        // Groups without a master are skipped. The next group starts at cursor 0.
         String own = index == named ? Long.toUnsignedString(cursor >>> ServerPool.GROUP_BITS) : "0";
         Ask next = ask.withKey(own);
         next.scannedGroup = index;
         desk.send(next, server.share(ask.client.session.database));
     }
 
-    /** The reply of a group, with a cursor that leads on to the next one. */
+    /** Rewrites the cursor in a group's reply, so that it includes the group index. */
     byte[] scanned(int group, byte[] buffer, int offset, int length) {
         int start = offset;
         for (int lines = 0; lines < 2; start++) {

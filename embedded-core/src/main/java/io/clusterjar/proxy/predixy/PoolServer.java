@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A server that a pool knows, its connections and its statistics. */
+/** A server of a predixy pool, with its connections and statistics. */
 final class PoolServer {
-    /** What it is, as far as the pool knows. */
     enum Role {
         UNKNOWN,
         MASTER,
@@ -23,23 +22,23 @@ final class PoolServer {
     }
 
     final Address address;
-    /** Whether the file names it. */
+    /** True if the server is listed in the configuration file. */
     final boolean isStatic;
 
     final String password;
-    /** The name of its data centre; empty for none. */
+    /** The data centre, or an empty string. */
     final String center;
 
     private final ServerPool pool;
     private final @Nullable Line[] shared;
-    /** Connections of their own for clients, which nobody uses now. */
+    /** Idle dedicated connections. */
     private final List<Line> spare = new ArrayList<>();
 
     Role role = Role.UNKNOWN;
 
     @Nullable
     ServerGroup group;
-    /** Its id, and its master's, in a cluster. */
+    /** The cluster node ID. */
     String id = "";
 
     String masterId = "";
@@ -50,7 +49,7 @@ final class PoolServer {
     private boolean closed;
 
     final List<Latencies> latencies;
-    /** Requests over shared connections that wait for their reply. */
+    /** Pending requests on shared connections. */
     int pending;
 
     int connections;
@@ -74,7 +73,7 @@ final class PoolServer {
         return failing;
     }
 
-    /** The connection that clients of a database share; null when there is none to be had. */
+    /** Returns the shared connection for a database, or null while the server is failing. */
     @Nullable
     Line share(int database) {
         Line line = shared[database];
@@ -88,7 +87,7 @@ final class PoolServer {
         return failing ? null : line;
     }
 
-    /** A connection for one client alone; null when there is none to be had. */
+    /** Returns a dedicated connection, or null while the server is failing. */
     @Nullable
     Line reserve(int database) {
         if (failing) {
@@ -103,7 +102,6 @@ final class PoolServer {
         return connect(database, true);
     }
 
-    /** A client needs his connection no more. */
     void giveBack(Line line) {
         if (!line.hasEnded()) {
             spare.add(line);
@@ -116,7 +114,7 @@ final class PoolServer {
         return new Line(pool, this, database, isPrivate);
     }
 
-    /** A connection has ended; whether the server is to blame. */
+    /** Handles a closed connection. {@code serverFault} counts it towards the failure limit. */
     void ended(Line line, boolean fault) {
         connections--;
         spare.remove(line);
@@ -134,7 +132,7 @@ final class PoolServer {
                 if (failing) {
                     Line line = shared[0];
                     if (line == null || line.hasEnded()) {
-                        shared[0] = connect(0, false); // it says that it is there when it answers the greeting
+                        shared[0] = connect(0, false); // a successful handshake clears the failure
                     }
                     probeLater();
                 }
@@ -143,9 +141,8 @@ final class PoolServer {
     }
 
     /**
-     * It has never failed. All connections are made anew but those that clients have for themselves: some may have ended
-     * already, of which it would hear later, and count it, and others wait until TCP sends again what a black hole has
-     * swallowed.
+     * Clears the failure state and aborts all connections except those dedicated to a client. Otherwise a late close
+     * would count as a failure, or a connection would wait for TCP to retransmit black-holed data.
      */
     void beginAnew() {
         alive();
@@ -158,7 +155,6 @@ final class PoolServer {
         former.forEach(Line::abort);
     }
 
-    /** It has answered a ping. */
     void alive() {
         failing = false;
         failures = 0;

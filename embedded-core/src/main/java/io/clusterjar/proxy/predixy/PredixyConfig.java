@@ -10,12 +10,11 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@code predixy.conf} says. Immutable. */
+/** A parsed {@code predixy.conf}. Immutable. */
 public final class PredixyConfig {
-    /** Where clients connect when nobody says otherwise. */
     private static final String DEFAULT_BIND = "0.0.0.0:7617";
 
-    /** Parameters of the log, and others that nothing here depends on; CONFIG shows them. */
+    /** Defaults of the parameters that have no effect and are only reported by {@code CONFIG}. */
     private static final Map<String, String> SHOWN = Map.of(
             "Name", "",
             "WorkerThreads", "1",
@@ -34,7 +33,7 @@ public final class PredixyConfig {
 
     private final String fileName;
     private final List<ConfNode> lines;
-    /** Where servers are that the file has elsewhere. */
+    /** Replacements for the server addresses in the file. */
     private final Map<Address, Address> places;
 
     final Address bind;
@@ -121,22 +120,22 @@ public final class PredixyConfig {
         return new Address(value.substring(0, colon), Integer.parseInt(port));
     }
 
-    /** Where clients connect; port 0 lets the network choose. */
+    /** Returns the listening address. Port 0 selects a free port. */
     public Address bind() {
         return bind;
     }
 
-    /** The same with the clients' door elsewhere. */
+    /** Returns a copy with another listening address. */
     public PredixyConfig at(Address door) {
         return new PredixyConfig(fileName, lines, door, places);
     }
 
     /**
-     * The same before other servers than the file names; each stands for the one in its place.
+     * Returns a copy whose servers are replaced by position.
      *
-     * @param seeds nodes of a cluster, or sentinels
+     * @param seeds cluster nodes or sentinels
      * @param groups the servers of each group
-     * @throws IllegalArgumentException when there are fewer groups than the file has
+     * @throws IllegalArgumentException if the file has more groups
      */
     public PredixyConfig before(List<Address> seeds, List<List<Address>> groups) {
         Map<Address, Address> moved = new HashMap<>();
@@ -145,7 +144,7 @@ public final class PredixyConfig {
             List<ServersConfig.Seed> named = servers.groups.get(i).seeds();
             if (i < groups.size()) {
                 replace(named, groups.get(i), moved);
-            } else if (!named.isEmpty()) { // else it would go to where they are
+            } else if (!named.isEmpty()) { // the proxy would connect to the addresses in the file
                 throw new IllegalArgumentException(
                         "the pool has " + servers.groups.size() + " groups, but the deployment has " + groups.size()
                                 + " masters. Configure one master per group");
@@ -160,7 +159,7 @@ public final class PredixyConfig {
         }
     }
 
-    /** The same with a further line within its server pool, which counts more than those of the same name. */
+    /** Returns a copy with an entry added to the server pool. It overrides entries of the same name. */
     public PredixyConfig with(String name, String value) {
         List<ConfNode> others = new ArrayList<>();
         for (ConfNode line : lines) {
@@ -175,7 +174,7 @@ public final class PredixyConfig {
         return new PredixyConfig(fileName, others, bind, places);
     }
 
-    /** The same with further lines at its end. */
+    /** Returns a copy with {@code text} appended. */
     public PredixyConfig and(String text) {
         List<ConfNode> all = new ArrayList<>(lines);
         all.addAll(ConfParser.parse(new IncludeStack.File(ConfigSource.of("additional lines", text)), NO_INCLUDES));
@@ -196,7 +195,6 @@ public final class PredixyConfig {
         return of(new IncludeStack.File(ConfigSource.of(name, text)), NO_INCLUDES);
     }
 
-    /** Opens the files that {@code Include} lines name. */
     @FunctionalInterface
     public interface Includes {
         /** Opens {@code name}, which is relative to the directory of the file {@code including} unless absolute. */

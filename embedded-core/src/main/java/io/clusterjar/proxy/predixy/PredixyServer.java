@@ -8,7 +8,7 @@ import io.clusterjar.net.Net;
 import io.clusterjar.node.NodePorts;
 import io.clusterjar.node.Resident;
 
-/** A predixy as it lives at a place of a deployment. */
+/** A predixy instance in a deployment. Runs on the node's thread. */
 public final class PredixyServer implements Resident {
     private static final long IDLE_CHECK_MS = 1000;
 
@@ -19,9 +19,9 @@ public final class PredixyServer implements Resident {
     private boolean ended;
 
     /**
-     * Opens its door.
+     * Binds the listener.
      *
-     * @throws java.io.UncheckedIOException when its port is taken
+     * @throws java.io.UncheckedIOException if the port is in use
      */
     public PredixyServer(NodePorts ports, PredixyConfig config) {
         this.ports = ports;
@@ -35,7 +35,6 @@ public final class PredixyServer implements Resident {
         return door.address();
     }
 
-    /** What INFO says. */
     public String info() {
         return desk.own().info();
     }
@@ -46,7 +45,7 @@ public final class PredixyServer implements Resident {
         checkIdleClients();
     }
 
-    /** Clients who say nothing for too long are sent away, when that is wanted. */
+    /** Disconnects clients that have been idle for longer than {@code ClientTimeout}, if it is set. */
     private void checkIdleClients() {
         long timeoutNs = desk.own().config().clientTimeoutNs();
         if (timeoutNs > 0) {
@@ -74,7 +73,7 @@ public final class PredixyServer implements Resident {
         pool.close();
     }
 
-    /** No server has failed any more, and it learns anew who is what. Its statistics count on, as its clients stay. */
+    /** Clears failures and refreshes the topology. Statistics and client connections are kept. */
     @Override
     public void beginAnew(ServerConfig first) {
         pool.beginAnew();

@@ -18,28 +18,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of the proxy: cuts what he sends into requests, and gives him the replies in the order in which he asked.
- * What comes while he waits in a blocking command, or ends a transaction, is looked at afterwards.
+ * A predixy client connection. Parses requests and writes the replies in request order. Requests that arrive during a
+ * blocking command or the end of a transaction are deferred.
  */
 final class ProxyClient implements StreamHandler {
-    /** What may come as a line that is typed by hand. */
+    /** The commands that are accepted in the inline protocol. */
     private static final List<Deed> TYPED = List.of(Deed.PING, Deed.AUTH, Deed.SELECT, Deed.QUIT);
 
     final Desk desk;
-    /** What he is in the midst of. */
     final Session session;
 
     private final Stream stream;
     private final RequestParser requests;
     private final Fifo<Turn> turns = new Fifo<>();
-    /** Those of them that have not been looked at. */
+    /** Requests that have not been dispatched yet. */
     private final Fifo<Turn> waiting = new Fifo<>();
 
     private boolean leaving;
     private boolean gone;
     private long activeNs;
 
-    /** What he may do; null until he has given a password. */
+    /** Null until the client has authenticated, if a password is required. */
     @Nullable
     Right right;
 
@@ -56,12 +55,11 @@ final class ProxyClient implements StreamHandler {
         return gone;
     }
 
-    /** Whether he has neither said, heard nor been owed anything since then. */
+    /** Returns true if no request is pending and there has been no traffic since {@code ns}. */
     boolean isIdleSince(long ns) {
         return turns.isEmpty() && activeNs <= ns;
     }
 
-    // ---- requests
 
     @Override
     public void onData(Stream from, byte[] bytes, int offset, int length) {
@@ -109,8 +107,8 @@ final class ProxyClient implements StreamHandler {
     }
 
     /**
-     * The server has to hear that something is wrong in a transaction, so that EXEC fails; but not what, for it may
-     * know the command, and do it.
+     * Rejects a request. In a transaction, an empty command is sent instead so that {@code EXEC} fails. The original is
+     * not sent, because the server might execute it.
      */
     private void refuse(String error) {
         Turn turn = new Turn(null);
@@ -151,7 +149,7 @@ final class ProxyClient implements StreamHandler {
         return turn;
     }
 
-    /** A request of {@code count} of the words, of which the first is the key. */
+    /** Builds a request from {@code count} arguments, the first of which is the key. */
     private Ask part(Turn turn, int index, ProxyCommand command, Args args, int first, int count) {
         RespWriter out = new RespWriter();
         out.array(1L + count);
@@ -181,16 +179,14 @@ final class ProxyClient implements StreamHandler {
         }
     }
 
-    /** What has come meanwhile is looked at. */
     void goOn() {
         while (!waiting.isEmpty() && !session.waits() && !leaving && !gone) {
             deliverNow(waiting.remove());
         }
     }
 
-    // ---- replies
 
-    /** The reply to a request, or to a part of one. */
+    /** Handles the reply to a request or to one of its parts. */
     void answer(Ask ask, byte[] buffer, int offset, int length) {
         Merge merge = ask.turn.merge;
         byte[] refusal = ask.turn.refusal;
@@ -235,7 +231,7 @@ final class ProxyClient implements StreamHandler {
         stream.write(buffer, offset, length);
     }
 
-    /** A message of a channel, behind the replies that he is owed. */
+    /** Writes a Pub/Sub message after the pending replies. */
     void push(byte[] buffer, int offset, int length) {
         Turn next = turns.peek();
         if (next == null || !next.delivered) {
@@ -248,9 +244,8 @@ final class ProxyClient implements StreamHandler {
         answer(turn, Arrays.copyOfRange(buffer, offset, offset + length));
     }
 
-    // ---- the end
 
-    /** He gets what he is owed, and then the end. What waits to be looked at is not looked at any more. */
+    /** Closes the connection after the pending replies. Deferred requests are dropped. */
     void leaveAfterReplies() {
         if (!leaving) {
             leaving = true;
@@ -267,7 +262,7 @@ final class ProxyClient implements StreamHandler {
         }
     }
 
-    /** Ends the connection at once: what he is owed is lost. */
+    /** Closes the connection immediately and drops the pending replies. */
     void end() {
         if (!gone) {
             gone = true;

@@ -3,46 +3,41 @@ package io.clusterjar.proxy.predixy;
 import java.util.Locale;
 
 /**
- * What predixy knows of a command.
+ * predixy's metadata for a command.
  *
- * @param name in small letters
- * @param least fewest words, the name included
- * @param most most words
- * @param access what a client must be allowed
- * @param keys where its keys are
- * @param isPrivate whether it needs a connection that no other client uses
- * @param deed what predixy itself does about it
+ * @param name the lower-case name
+ * @param least the minimum number of arguments, including the name
+ * @param isPrivate true if the command needs a dedicated connection
  */
 record ProxyCommand(String name, int least, int most, Access access, Keys keys, boolean isPrivate, Deed deed) {
-    /** No command at all: a server refuses it. */
+    /** A placeholder that every server rejects. */
     static final ProxyCommand NONE =
             new ProxyCommand("", 0, Integer.MAX_VALUE, Access.READ, Keys.NONE, false, Deed.PASS);
 
-    /** What a command does, as authorities speak of it; who may do the later ones may do the former. */
+    /** Access levels. Each includes the previous ones. */
     enum Access {
         READ,
         WRITE,
         ADMIN
     }
 
-    /** Where the keys of a request are. */
+    /** Key positions. */
     enum Keys {
         NONE,
-        /** The first word after the name. */
         FIRST,
         SECOND,
         THIRD,
-        /** All words after the name, each for a server of its own. */
+        /** Every argument is a key and is routed separately. */
         ALL,
-        /** Every other word, with the value behind it. */
+        /** Alternating keys and values. */
         PAIRS,
-        /** Channels, of which each is asked for on its own. */
+        /** Channels, which are subscribed to one at a time. */
         CHANNELS
     }
 
-    /** What a command means to the proxy. */
+    /** How the proxy handles a command. */
     enum Deed {
-        /** Nothing: it goes to a server, and the reply comes back. */
+        /** Forwarded unchanged. */
         PASS,
         PING,
         AUTH,
@@ -54,27 +49,26 @@ record ProxyCommand(String name, int least, int most, Access access, Keys keys, 
         WATCH,
         UNWATCH,
         MULTI,
-        /** A transaction ends. */
         EXEC,
         SCRIPT,
         SCAN,
-        /** Any server will do. */
+        /** Sent to any server. */
         ANYWHERE,
-        /** It may wait for long. */
+        /** A blocking command. */
         BLOCK,
         SUBSCRIBE,
         UNSUBSCRIBE,
-        /** The replies are put into one array. */
+        /** The replies are merged into one array. */
         MGET,
-        /** The replies are added. */
+        /** The replies are summed. */
         SUM,
-        /** All must succeed. */
+        /** All parts must reply {@code OK}. */
         MSET,
-        /** All must have been set. */
+        /** All parts must reply 1. */
         MSETNX
     }
 
-    /** Which word is the key that decides about the server; 0 for none. */
+    /** Returns the argument index of the routing key, or 0 if there is none. */
     int keyWord() {
         return switch (keys) {
             case NONE -> 0;
@@ -84,12 +78,11 @@ record ProxyCommand(String name, int least, int most, Access access, Keys keys, 
         };
     }
 
-    /** Whether it changes something, so that only a master can do it. */
     boolean writes() {
         return access == Access.WRITE;
     }
 
-    /** A command that somebody has defined: {@code read}, {@code write|keyAt2} and so on. */
+    /** Parses an entry of the {@code CustomCommand} block. */
     static ProxyCommand custom(ConfNode node) {
         int least = 2;
         int most = 2;

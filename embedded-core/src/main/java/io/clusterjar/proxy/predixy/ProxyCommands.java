@@ -9,13 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that a predixy passes on or answers, those of its file included. Immutable once made. */
+/** The commands that predixy supports, including custom ones. Immutable. */
 final class ProxyCommands {
     private static final int MANY = Integer.MAX_VALUE;
 
     /**
-     * Name, fewest and most words, and marks: r read, w write, a admin; k no key, 2 and 3 where the key is otherwise; m
-     * many keys, v keys and values, c channels; p a connection of its own. Then what the proxy does about it.
+     * Columns: name, minimum and maximum argument count, flags, and an optional {@link ProxyCommand.Deed}. Flags: r
+     * read, w write, a admin; k no key, 2 or 3 key index, m multiple keys, v key-value pairs, c channels; p dedicated
+     * connection.
      */
     private static final String TABLE = """
             ping 1 2 r PING
@@ -204,19 +205,16 @@ final class ProxyCommands {
                 words.length > 4 ? Deed.valueOf(words[4]) : Deed.PASS);
     }
 
-    /** The command that a request names; null when there is none. */
     @Nullable
     ProxyCommand find(Args args) {
         return byName.find(args.buffer(), args.offset(0), args.length(0));
     }
 
-    /** The command of that name. */
     @Nullable
     ProxyCommand find(String name) {
         return byName.find(name);
     }
 
-    /** All there are, in their order. */
     List<ProxyCommand> all() {
         return all;
     }

@@ -1,6 +1,6 @@
 package io.clusterjar.proxy.predixy;
 
-/** What the proxy as a whole has done. */
+/** Proxy-wide counters for {@code INFO}. */
 final class ProxyStats {
     long accepted;
     long requests;

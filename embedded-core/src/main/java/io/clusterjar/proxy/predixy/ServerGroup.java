@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A master and its replicas, who have the same keys: says whom a request is for. */
+/** A master and its replicas. Selects the server for a read or write. */
 final class ServerGroup {
     final String name;
-    /** Which one of its pool it is: cursors of SCAN hold it. */
+    /** The index in the pool, which is encoded in {@code SCAN} cursors. */
     final int index;
 
     private final ServerPool pool;
@@ -40,7 +40,7 @@ final class ServerGroup {
         server.group = null;
     }
 
-    /** Who takes writes: the master that was found last, one that works before one that fails; null when there is none. */
+    /** Returns the most recently added master, preferring one that is not failing, or null. */
     @Nullable
     PoolServer master() {
         PoolServer found = null;
@@ -53,8 +53,8 @@ final class ServerGroup {
     }
 
     /**
-     * Whom to read from: of the nearest data centre if there are several, then of the highest priority, then the least
-     * busy one; those that fail only when there is no other. Null when nobody may be read from.
+     * Selects a server for a read by data centre, then priority, then fewest pending requests. Failing servers are a
+     * last resort. Returns null if no server permits reads.
      */
     @Nullable
     PoolServer reader() {
@@ -93,7 +93,7 @@ final class ServerGroup {
         return all.stream().filter(server -> measure.applyAsInt(server) == most).toList();
     }
 
-    /** Those of one data centre: the highest priority counts, and among equal ones chance, by their weights. */
+    /** Returns the servers of the data centre with the highest priority. Ties are broken randomly by weight. */
     private List<PoolServer> nearest(List<PoolServer> all, DataCenters centers) {
         List<PoolServer> near = best(
                 working(all.stream()

@@ -15,16 +15,15 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The servers behind a predixy, in groups; asks now and then who is what. */
+/** The servers behind a predixy, in groups. Refreshes the topology periodically. */
 abstract class ServerPool {
     static final int MAX_SERVERS = 2048;
-    /** As many groups fit into a cursor of SCAN. */
+    /** The bits of a {@code SCAN} cursor that hold the group index. */
     static final int GROUP_BITS = 10;
 
     final PredixyConfig config;
     final NodePorts ports;
     final ProxyStats stats;
-    /** In the order in which they were found. */
     private final Map<Address, PoolServer> servers = new LinkedHashMap<>();
 
     final List<ServerGroup> groups = new ArrayList<>();
@@ -45,16 +44,15 @@ abstract class ServerPool {
 
     abstract boolean isCluster();
 
-    /** Whether keys may be on different servers, so that requests for several are cut into pieces. */
+    /** Returns true if keys may be on different servers, so that multi-key requests must be split. */
     abstract boolean splits();
 
-    /** The server that is responsible for a key; null when there is none. */
+    /** Returns the server for a key, or null. */
     abstract @Nullable PoolServer serverFor(ProxyCommand command, byte[] buffer, int keyOffset, int keyLength);
 
-    /** Asks who is what. */
     abstract void refresh();
 
-    /** Begins to ask, and goes on doing so. */
+    /** Refreshes now and then periodically. */
     final void start() {
         refresh();
         refreshAfter(config.servers.refreshIntervalUs);
@@ -66,13 +64,13 @@ abstract class ServerPool {
         }
     }
 
-    /** No server has failed any more; asks anew who is what. */
+    /** Clears all failures and refreshes the topology. */
     void beginAnew() {
         servers().forEach(PoolServer::beginAnew);
         refreshSoon();
     }
 
-    /** Things are not as they were: asks at once, but once only for all that is seen in this turn. */
+    /** Schedules an immediate refresh. Calls within one iteration are coalesced. */
     final void refreshSoon() {
         if (nextRefresh != null && !refreshesSoon) {
             refreshesSoon = true;
@@ -102,7 +100,7 @@ abstract class ServerPool {
         return servers.get(address);
     }
 
-    /** The server of that address, which may be a new one; null when there are too many. */
+    /** Returns null if the server is new and the pool is full. */
     final @Nullable PoolServer findOrAdd(Address address, boolean isStatic, String password) {
         PoolServer known = servers.get(address);
         if (known == null && servers.size() < MAX_SERVERS) {
@@ -112,7 +110,6 @@ abstract class ServerPool {
         return known;
     }
 
-    /** There is no such server any more. */
     final void forget(PoolServer server) {
         servers.remove(server.address);
         if (server.group != null) {
@@ -127,7 +124,7 @@ abstract class ServerPool {
         return group;
     }
 
-    /** Any of these that is there, one that works if there is one; null when none is. */
+    /** Returns a random online server, preferably one that is not failing, or null. */
     final @Nullable PoolServer any(List<PoolServer> among) {
         PoolServer found = null;
         int first = among.isEmpty() ? 0 : ports.random().nextInt(among.size());
@@ -142,12 +139,12 @@ abstract class ServerPool {
         return found;
     }
 
-    /** Asks a server something for the pool itself; a server that does not answer is asked again another time. */
+    /** Sends a topology query. Failures are ignored, because the next refresh retries. */
     final void ask(@Nullable PoolServer server, Consumer<RespValue> answer, String... words) {
         ask(server, answer, loss -> {}, words);
     }
 
-    /** The same; {@code lost} hears how the connection ended when no answer came. */
+    /** Sends a topology query. {@code onFailure} is called if the connection closes before the reply. */
     final void ask(@Nullable PoolServer server, Consumer<RespValue> answer, Consumer<Loss> lost, String... words) {
         Line line = server == null ? null : server.share(0);
         if (line != null) {

@@ -9,32 +9,30 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code ClusterServerPool}, {@code SentinelServerPool} or {@code StandaloneServerPool} says. */
+/** A parsed {@code ClusterServerPool}, {@code SentinelServerPool} or {@code StandaloneServerPool} block. */
 final class ServersConfig {
-    /** How a pool learns who is where. */
+    /** The source of the topology. */
     enum Source {
         CLUSTER,
         SENTINEL,
-        /** It does not: the first server of each group is the master. */
+        /** No discovery: the first server of each group is the master. */
         FIXED
     }
 
-    /** How keys are shared out among groups. */
     enum Distribution {
         MODULA,
         RANDOM
     }
 
-    /** What is made of a key for that. */
     enum Hash {
         ATOL,
         CRC16
     }
 
-    /** A server that the file names, with the password that it has of its own; empty for the pool's. */
+    /** A configured server. An empty password selects the pool's password. */
     record Seed(Address address, String password) {}
 
-    /** A master with its replicas; of sentinels, its name is the master's. */
+    /** A master and its replicas. With sentinels, the name is the master name. */
     record GroupConfig(String name, List<Seed> seeds) {}
 
     private static final int MAX_PRIORITY = 100;
@@ -61,7 +59,7 @@ final class ServersConfig {
 
     @Nullable
     Distribution distribution;
-    /** Of a cluster, nodes to ask first; of sentinels, these. */
+    /** The initial cluster nodes or sentinels. */
     final List<Seed> seeds = new ArrayList<>();
 
     final List<GroupConfig> groups = new ArrayList<>();
@@ -86,7 +84,7 @@ final class ServersConfig {
         check(node);
     }
 
-    /** The one pool that a file must have. */
+    /** Parses the server pool. A file must have exactly one. */
     static ServersConfig of(String fileName, Map<String, ConfNode> lines, Map<Address, Address> places) {
         ConfNode cluster = lines.get("clusterserverpool");
         ConfNode sentinel = lines.get("sentinelserverpool");
@@ -166,7 +164,7 @@ final class ServersConfig {
         throw line.refusal("must be one of " + List.of(all).toString().toLowerCase(Locale.ROOT));
     }
 
-    /** {@code + password@host:port}. */
+    /** Parses lines of the form {@code + password@host:port}. */
     private void addSeeds(List<Seed> into, ConfNode node) {
         for (ConfNode line : node.children()) {
             if (!line.key().equals("+")) {

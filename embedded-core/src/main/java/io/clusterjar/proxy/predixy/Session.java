@@ -4,24 +4,22 @@ import io.clusterjar.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client is in the midst of: a database that he has chosen, a transaction, channels that he listens to, a
- * command that blocks. For all but the first he has a connection to a server for himself.
+ * The state of a predixy client: selected database, transaction, subscriptions and blocking command. All but the
+ * database require a dedicated server connection.
  */
 final class Session {
     private final ProxyClient client;
 
     int database;
     private @Nullable Line line;
-    /** Whether nothing that follows may be sent before the reply to what was sent last. */
+    /** True if further requests must wait for the reply to the last one. */
     private boolean waits;
 
-    /** Times that he has asked to watch keys, until they are let go. */
+    /** Number of {@code WATCH} commands in effect. */
     private int watches;
-    /** Transactions that were asked for and not confirmed. */
     private int beginning;
 
     private boolean transaction;
-    /** Subscriptions that were asked for and not confirmed. */
     private int subscribing;
 
     private long channels;
@@ -31,7 +29,7 @@ final class Session {
         this.client = client;
     }
 
-    /** The connection that he has for himself; null for none. */
+    /** Returns the dedicated connection, or null. */
     @Nullable
     Line line() {
         return line;
@@ -49,7 +47,6 @@ final class Session {
         return channels + patterns > 0 || subscribing > 0;
     }
 
-    /** A request was sent. */
     void sent(Ask ask, Line over) {
         switch (ask.command.deed()) {
             case BLOCK -> waits = true;
@@ -65,14 +62,14 @@ final class Session {
             }
         }
         Line former = line;
-        if (former != null && former != over) { // another server has sent him here
+        if (former != null && former != over) { // redirected to another server
             giveBack(former);
         }
         line = over;
         over.lend(client);
     }
 
-    /** The reply to a request that was sent has come, and he has got it. */
+    /** Updates the state after a reply has been passed to the client. */
     void replied(Ask ask, byte[] buffer, int offset, int length) {
         boolean ok = Bytes.startsWith(buffer, offset, length, "+OK");
         boolean waited = waits;
@@ -85,7 +82,7 @@ final class Session {
             }
             case MULTI -> {
                 beginning--;
-                transaction |= ok; // one within another is refused, and changes nothing
+                transaction |= ok; // a nested MULTI fails and changes nothing
             }
             case EXEC -> {
                 watches = transaction ? 0 : watches;
@@ -98,14 +95,14 @@ final class Session {
             }
             case UNSUBSCRIBE -> {
                 long left = count(buffer, offset, length);
-                waits = left > 0 && ask.keyOffset == 0; // he has named none: each of them is confirmed
+                waits = left > 0 && ask.keyOffset == 0; // without arguments, each channel is confirmed separately
             }
             default -> {}
         }
         settle(waited);
     }
 
-    /** A further confirmation came of an UNSUBSCRIBE that names no channel. */
+    /** Handles a further confirmation of an {@code UNSUBSCRIBE} without arguments. */
     void unsubscribed(byte[] buffer, int offset, int length) {
         waits = count(buffer, offset, length) > 0;
         settle(true);
@@ -128,8 +125,8 @@ final class Session {
     }
 
     /**
-     * Learns from a confirmation, which ends with the number of all that he listens to; how many of its own kind,
-     * channels or patterns, these are.
+     * Updates the counts from a confirmation, which ends with the total number of subscriptions. Returns the number of
+     * channels or patterns, whichever it refers to.
      */
     private long count(byte[] buffer, int offset, int length) {
         if (buffer[offset] != '*') {
@@ -150,7 +147,7 @@ final class Session {
         return channels;
     }
 
-    /** He has gone: what he was in the midst of ends with his connection to the server. */
+    /** Closes the dedicated connection when the client disconnects, which discards its state on the server. */
     void end() {
         Line own = line;
         line = null;

@@ -3,23 +3,22 @@ package io.clusterjar.proxy.predixy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A request in the order in which a client gets his replies. */
+/** A position in a client's reply queue, which keeps replies in request order. */
 final class Turn {
-    /** What servers, or the proxy, are asked for it; nothing for what was answered at once. */
+    /** The parts to dispatch; empty if the reply was known immediately. */
     List<Ask> asks = List.of();
 
-    /** Makes one reply of those to its parts; null when it has none. */
+    /** Null unless the request is split. */
     @Nullable
     Merge merge;
 
-    /** What the client hears, whatever a server says; null when he hears that. */
+    /** If set, replaces the server's reply. */
     byte @Nullable [] refusal;
 
     boolean delivered;
-    /** The whole reply, until those before it have theirs. */
+    /** The complete reply, buffered until the earlier ones have been written. */
     byte @Nullable [] reply;
 
-    /** A turn whose reply is that to its one request, or what becomes of all parts. */
     Turn(@Nullable Merge merge) {
         this.merge = merge;
     }

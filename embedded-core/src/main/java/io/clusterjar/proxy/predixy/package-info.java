@@ -1,6 +1,7 @@
 /**
- * A predixy: reads {@code predixy.conf}, and leads clients that know one address to the servers of a cluster, of
- * sentinels, or of a fixed list. Knows servers by their addresses only, whoever runs them.
+ * An emulation of predixy, which routes requests to a cluster, to Sentinel-managed groups or to a fixed server list.
+ * {@link io.clusterjar.proxy.predixy.PredixyServer} runs a {@link io.clusterjar.proxy.predixy.PredixyConfig}. Must know
+ * servers only by address, so that they can be embedded or external.
  */
 @NullMarked
 package io.clusterjar.proxy.predixy;

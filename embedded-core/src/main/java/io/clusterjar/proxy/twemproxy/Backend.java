@@ -6,19 +6,19 @@ import io.clusterjar.proxy.Loss;
 import io.clusterjar.proxy.Pending;
 import io.clusterjar.proxy.Upstream;
 
-/** A server of a pool, its connections and its statistics. */
+/** A server of a twemproxy pool, with its connections and statistics. */
 final class Backend implements Upstream.Owner {
     final BackendConfig config;
     final int index;
 
     private final Pool pool;
-    /** The one that was used longest ago first. */
+    /** Least recently used first. */
     private final Fifo<Upstream> links = new Fifo<>();
 
-    /** How often it has failed since it last answered. */
+    /** Consecutive failures since the last reply. */
     private int failures;
 
-    /** Until when it is left out, in nanoseconds; 0 while it is not. */
+    /** End of the ejection, or 0. */
     private long ejectedUntilNs;
 
     long ends;
@@ -36,7 +36,7 @@ final class Backend implements Upstream.Owner {
         this.index = index;
     }
 
-    /** Sends a request over the next of its connections; there are new ones until there are enough. */
+    /** Sends a request, round-robin over up to {@code server_connections} connections. */
     void send(Pending pending, byte[] buffer, int offset, int length) {
         requests++;
         requestBytes += length;
@@ -86,7 +86,7 @@ final class Backend implements Upstream.Owner {
         return false;
     }
 
-    /** Whether a server says that it can do nothing for now: to nutcracker that is as if it had gone. */
+    /** Returns true for the errors that twemproxy treats as a lost connection. */
     private static boolean isFailure(byte[] buffer, int offset, int length) {
         return Bytes.startsWith(buffer, offset, length, "-OOM ")
                 || Bytes.startsWith(buffer, offset, length, "-BUSY ")
@@ -96,7 +96,7 @@ final class Backend implements Upstream.Owner {
     @Override
     public void onEnd(Upstream link, Loss loss) {
         if (!forget(link)) {
-            return; // of the life before this one, for whose end nobody is to blame
+            return; // aborted by a reset, so not a server failure
         }
         switch (loss) {
             case CLOSED -> ends++;
@@ -111,7 +111,6 @@ final class Backend implements Upstream.Owner {
         }
     }
 
-    /** Whether it was one of its connections until now. */
     private boolean forget(Upstream link) {
         boolean found = false;
         for (int i = links.size(); i > 0; i--) {
@@ -126,8 +125,8 @@ final class Backend implements Upstream.Owner {
     }
 
     /**
-     * It has never failed. All connections are made anew: some may have ended already, of which it would hear later, and
-     * count it, and others wait until TCP sends again what a black hole has swallowed.
+     * Clears the failure state and aborts all connections. Otherwise a late close would count as a failure, or a
+     * connection would wait for TCP to retransmit black-holed data.
      */
     void beginAnew() {
         failures = 0;
@@ -137,16 +136,15 @@ final class Backend implements Upstream.Owner {
         }
     }
 
-    /** Ends its connections in order. */
     void close() {
         for (Upstream link = links.poll(); link != null; link = links.poll()) {
             link.close();
         }
     }
 
-    // ---- what the statistics ask
+    // ---- statistics
 
-    /** All, also those that are not made yet. */
+    /** Returns the number of connections, including those still connecting. */
     int links() {
         return links.size();
     }
@@ -159,7 +157,7 @@ final class Backend implements Upstream.Owner {
         return open;
     }
 
-    /** Requests that wait for their reply, or of a connection that is not made yet, to be sent. */
+    /** Counts the pending requests on open connections if {@code sent} is true, otherwise on those still connecting. */
     int queued(boolean sent) {
         int count = 0;
         for (int i = 0; i < links.size(); i++) {
@@ -168,7 +166,6 @@ final class Backend implements Upstream.Owner {
         return count;
     }
 
-    /** Their bytes. */
     long queuedBytes(boolean sent) {
         long bytes = 0;
         for (int i = 0; i < links.size(); i++) {

@@ -5,14 +5,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A server of a pool, as {@code servers} has it: {@code host:port:weight name}.
+ * An entry of a pool's {@code servers} list: {@code host:port:weight name}.
  *
- * @param address where it is
- * @param weight its share of the keys, 1 or more
- * @param name what ketama and the statistics know it by
+ * @param weight the relative share of keys; at least 1
+ * @param name the name used by ketama and in the statistics
  */
 public record BackendConfig(Address address, int weight, String name) {
-    /** Memcached's port: ketama of old left it out. */
+    /** Memcached's default port, which ketama omits from server names. */
     private static final int NAMELESS_PORT = 11211;
 
     private static final Pattern FORM =

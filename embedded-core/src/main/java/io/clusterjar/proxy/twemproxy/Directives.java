@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The directives of a pool with their values, read and checked one by one. */
+/** Typed, validated access to the directives of a pool. */
 final class Directives {
     private final Map<String, String> values;
     private final Set<String> known = new HashSet<>();
@@ -17,7 +17,7 @@ final class Directives {
         this.values = values;
     }
 
-    /** Refuses what nobody has asked for until now. */
+    /** Rejects any directive that has not been read. */
     void checkKnown() {
         for (String key : values.keySet()) {
             if (!known.contains(key)) {
@@ -31,12 +31,12 @@ final class Directives {
         return values.getOrDefault(key, preset);
     }
 
-    /** A text; empty when it is missing. */
+    /** Returns the value, or an empty string. */
     String text(String key) {
         return find(key, "");
     }
 
-    /** {@code true} or {@code false}, which it is when it is missing. */
+    /** Returns the value; the default is false. */
     boolean flag(String key) {
         String value = find(key, "false");
         if (!value.equals("true") && !value.equals("false")) {
@@ -45,7 +45,6 @@ final class Directives {
         return value.equals("true");
     }
 
-    /** A number from {@code least} on; {@code preset} when it is missing. */
     int number(String key, int preset, int least) {
         String value = find(key, "");
         return value.isEmpty() && !values.containsKey(key) ? preset : number(key, value, least, Integer.MAX_VALUE);
@@ -59,7 +58,7 @@ final class Directives {
         return (int) number;
     }
 
-    /** One of an enum's names, in small letters. */
+    /** Parses the lower-case name of an enum constant. */
     <E extends Enum<E>> E choice(String key, E preset, E[] all) {
         String value = find(key, word(preset));
         for (E each : all) {
@@ -75,7 +74,7 @@ final class Directives {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    /** {@code hostname:port}; it must be there. */
+    /** Parses a required {@code hostname:port}. */
     Address address(String key) {
         String value = find(key, "");
         int colon = value.lastIndexOf(':');

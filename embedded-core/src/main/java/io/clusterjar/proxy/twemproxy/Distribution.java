@@ -3,7 +3,7 @@ package io.clusterjar.proxy.twemproxy;
 import io.clusterjar.time.RandomSource;
 import java.util.List;
 
-/** How a pool's keys are shared out among its servers. */
+/** The methods of distributing keys among the servers of a pool. */
 enum Distribution {
     KETAMA {
         @Override
@@ -24,6 +24,6 @@ enum Distribution {
         }
     };
 
-    /** The ring of these servers, at least one. */
+    /** Builds the ring for at least one server. */
     abstract Ring lay(List<Ring.Share> shares, RandomSource random);
 }

@@ -5,12 +5,11 @@ import io.clusterjar.proxy.Pending;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A request of a client, who gets the replies in the order in which he asked. */
+/** A client request in a twemproxy reply queue. */
 class Exchange extends Pending {
     final PoolClient client;
-    /** What it was answered with before others that came first; null until then. */
+    /** The reply, buffered if it arrived before those to earlier requests. */
     private byte @Nullable [] reply;
-    /** Whether the connection ends when he has its reply. */
     boolean isLast;
 
     Exchange(PoolClient client) {

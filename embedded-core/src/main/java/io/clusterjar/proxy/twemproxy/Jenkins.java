@@ -1,6 +1,6 @@
 package io.clusterjar.proxy.twemproxy;
 
-/** Bob Jenkins' hash of 2006, known as lookup3, from the start value that libmemcached uses. */
+/** Bob Jenkins' lookup3 hash (2006), with libmemcached's initial value. */
 final class Jenkins {
     private static final int START = 0xdeadbeef + 13;
     private static final int BLOCK_BYTES = 12;

@@ -8,8 +8,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32;
 
 /**
- * What twemproxy makes of a key: 32 bits, to the bit as it does, its slips included, for with them data was laid out
- * that is still there. Where it reads a key as signed characters, bytes from 0x80 on count as negative.
+ * twemproxy's 32-bit key hashes. They reproduce its quirks bit for bit, because existing data was distributed with
+ * them. Where twemproxy reads signed chars, bytes from 0x80 are negative.
  */
 enum KeyHash {
     ONE_AT_A_TIME {
@@ -35,14 +35,14 @@ enum KeyHash {
             return Bytes.intLe(digest.digest(), 0);
         }
     },
-    /** Its checksum keeps what is shifted out of its 16 bits. */
+    /** Not truncated to 16 bits. */
     CRC16 {
         @Override
         int of(byte[] buffer, int offset, int length) {
             return Slots.wideCrc16(buffer, offset, length);
         }
     },
-    /** Fifteen bits of the checksum, as libmemcached has it. */
+    /** Fifteen bits of the checksum, as in libmemcached. */
     CRC32 {
         @Override
         int of(byte[] buffer, int offset, int length) {
@@ -67,7 +67,7 @@ enum KeyHash {
             return (int) hash;
         }
     },
-    /** Has 64 bits in its name only. */
+    /** Computed in 32 bits despite its name. */
     FNV1A_64 {
         @Override
         int of(byte[] buffer, int offset, int length) {
@@ -167,7 +167,7 @@ enum KeyHash {
     private static final int FNV_PRIME_32 = 0x01000193;
     private static final int MURMUR_FACTOR = 0x5bd1e995;
 
-    /** The hash of {@code length} bytes of {@code buffer}, 1 or more. */
+    /** Hashes a non-empty range. */
     abstract int of(byte[] buffer, int offset, int length);
 
     static MessageDigest md5() {
@@ -179,7 +179,7 @@ enum KeyHash {
         }
     }
 
-    /** Up to four bytes as a number, the lowest first. */
+    /** Reads up to four bytes as a little-endian number. */
     static int rest(byte[] buffer, int at, int count) {
         int word = 0;
         for (int i = 0; i < Math.min(count, 4); i++) {

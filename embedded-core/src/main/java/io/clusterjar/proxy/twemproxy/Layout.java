@@ -6,20 +6,19 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Which server of a pool has a key, among those that are in use. */
+/** Maps keys to the live servers of a pool, honouring the hash tag. */
 final class Layout {
     private final PoolConfig config;
     private final RandomSource random;
     private @Nullable Ring ring;
 
-    /** All servers are in use. */
     Layout(PoolConfig config, RandomSource random) {
         this.config = config;
         this.random = random;
         lay(index -> true);
     }
 
-    /** From now on only these servers are in use. */
+    /** Rebuilds the ring from the servers that match the predicate. */
     void lay(IntPredicate isUsed) {
         List<Ring.Share> shares = new ArrayList<>();
         for (int i = 0; i < config.servers.size(); i++) {
@@ -31,12 +30,11 @@ final class Layout {
         ring = shares.isEmpty() ? null : config.distribution.lay(shares, random);
     }
 
-    /** Whether no server is in use. */
     boolean isEmpty() {
         return ring == null;
     }
 
-    /** The index of the server that has a key; 0 when none is in use. */
+    /** Returns the index of a key's server, or 0 if no server is live. */
     int serverOf(byte[] buffer, int offset, int length) {
         Ring current = ring;
         if (current == null || config.servers.size() == 1) {

@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A twemproxy as it lives at a place of a deployment: the pools of its file, and a port that tells its statistics. */
+/** A twemproxy instance in a deployment: its pools and its statistics port. Runs on the node's thread. */
 public final class Nutcracker implements Resident {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -27,13 +27,11 @@ public final class Nutcracker implements Resident {
     private final long startedNs;
 
     /**
-     * Opens all doors.
+     * Binds all listeners.
      *
-     * @param ports what it sees of the world
-     * @param source what its statistics call the machine
-     * @param configs its pools
-     * @param stats where it tells its statistics; port 0 lets the network choose
-     * @throws java.io.UncheckedIOException when a port is taken
+     * @param source the host name in the statistics
+     * @param stats the statistics address; port 0 selects a free port
+     * @throws java.io.UncheckedIOException if a port is in use
      */
     public Nutcracker(NodePorts ports, String source, List<PoolConfig> configs, Address stats) {
         this.ports = ports;
@@ -45,25 +43,24 @@ public final class Nutcracker implements Resident {
         statsDoor = ports.net().listen(Door.ofClients(stats), this::tell);
     }
 
-    /** Where clients of its first pool connect. */
+    /** Returns the listening address of the first pool. */
     @Override
     public Address address() {
         return pools.get(0).door().address();
     }
 
-    /** Where clients of each pool connect, in the order of the file. */
+    /** Returns the listening address of each pool, in file order. */
     public Map<String, Address> doors() {
         Map<String, Address> doors = new LinkedHashMap<>();
         pools.forEach(pool -> doors.put(pool.config.name, pool.door().address()));
         return doors;
     }
 
-    /** Where it tells its statistics. */
     public Address statsAddress() {
         return statsDoor.address();
     }
 
-    /** What it tells there now. */
+    /** Returns the current statistics as JSON. */
     public String stats() {
         long uptimeSeconds = (ports.clock().monotonicNs() - startedNs) / NANOS_PER_SECOND;
         return StatsPage.of(pools, source, uptimeSeconds, ports.clock().nowMs() / 1000);
@@ -99,7 +96,7 @@ public final class Nutcracker implements Resident {
         pools.forEach(Pool::close);
     }
 
-    /** No server is ejected any more. Its statistics count on, as its clients stay. */
+    /** Restores ejected servers. Statistics and client connections are kept. */
     @Override
     public void beginAnew(ServerConfig first) {
         pools.forEach(Pool::beginAnew);

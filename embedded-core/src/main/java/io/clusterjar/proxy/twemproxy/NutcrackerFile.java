@@ -7,7 +7,6 @@ import java.util.List;
 public final class NutcrackerFile {
     private NutcrackerFile() {}
 
-    /** Returns the pools of a file that is given as text. */
     public static List<PoolConfig> read(String yaml) {
         return read(ConfigSource.of("nutcracker.yml", yaml));
     }

@@ -14,7 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A pool at work: its clients, its servers, and which of these has a key. */
+/** A running twemproxy pool: its listener, clients, servers and key routing. */
 final class Pool {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -24,7 +24,7 @@ final class Pool {
     private final Set<PoolClient> clients = new LinkedHashSet<>();
     private final Net.Listener door;
     private final Layout layout;
-    /** When the first of those that were ejected is to be tried again, in nanoseconds; 0 while none is. */
+    /** The earliest end of an ejection, or 0 if no server is ejected. */
     private long nextReturnNs;
 
     long clientEnds;
@@ -47,7 +47,6 @@ final class Pool {
         return door;
     }
 
-    /** Connects before anybody asks for it, where that is wanted. */
     void start() {
         if (config.preconnect) {
             servers.forEach(Backend::connect);
@@ -64,7 +63,7 @@ final class Pool {
         return client;
     }
 
-    /** Takes all servers back. */
+    /** Restores all ejected servers. */
     void beginAnew() {
         servers.forEach(Backend::beginAnew);
         layOut();
@@ -84,18 +83,17 @@ final class Pool {
         new ArrayList<>(clients).forEach(PoolClient::end);
     }
 
-    // ---- which server
 
     int size() {
         return servers.size();
     }
 
-    /** The server of a key, ejected ones left out where there are others; an index. */
+    /** Returns the index of a key's server. Ejected servers are skipped unless all are ejected. */
     int serverOf(byte[] buffer, int offset, int length) {
         return layout.serverOf(buffer, offset, length);
     }
 
-    /** Whether all servers are ejected now. */
+    /** Restores servers whose ejection has expired, then returns true if all are still ejected. */
     boolean isEmpty() {
         if (nextReturnNs != 0 && ports.clock().monotonicNs() > nextReturnNs) {
             layOut();
@@ -103,7 +101,6 @@ final class Pool {
         return layout.isEmpty();
     }
 
-    /** Sends a request to the server of its key. */
     void forward(
             Pending pending, byte[] keyBuffer, int keyOffset, int keyLength, byte[] buffer, int offset, int length) {
         if (isEmpty()) {
@@ -113,7 +110,7 @@ final class Pool {
         servers.get(serverOf(keyBuffer, keyOffset, keyLength)).send(pending, buffer, offset, length);
     }
 
-    /** Lays out those that are not ejected. */
+    /** Rebuilds the ring without the ejected servers. */
     private void layOut() {
         long nowNs = ports.clock().monotonicNs();
         nextReturnNs = 0;
@@ -126,7 +123,6 @@ final class Pool {
         layout.lay(index -> !servers.get(index).isEjected(nowNs));
     }
 
-    /** When a server that is ejected now may come back. */
     long ejectionEndNs() {
         return ports.clock().monotonicNs() + config.serverRetryTimeoutMs * NANOS_PER_MILLI;
     }
@@ -136,7 +132,6 @@ final class Pool {
         layOut();
     }
 
-    // ---- connections to servers
 
     Upstream connect(Backend server) {
         connectionsMade++;
@@ -162,7 +157,7 @@ final class Pool {
         link.send(new Unheard(), request, 0, request.length);
     }
 
-    /** What a new connection is told; a server that refuses it refuses what follows, and the client hears that. */
+    /** A handshake command. Its reply is discarded: after a failure, the client sees the errors of later commands. */
     static final class Unheard extends Pending {
         @Override
         public void onReply(byte[] buffer, int offset, int length) {}

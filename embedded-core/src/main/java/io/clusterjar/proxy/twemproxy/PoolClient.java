@@ -12,7 +12,7 @@ import io.clusterjar.proxy.Loss;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
-/** A client of a pool. What nutcracker does not know, or finds malformed, ends his connection without a word. */
+/** A twemproxy client connection. An unknown or malformed request closes it without a reply. */
 final class PoolClient implements StreamHandler {
     private static final byte[] OK = Bytes.latin1("+OK\r\n");
     private static final byte[] PONG = Bytes.latin1("+PONG\r\n");
@@ -25,7 +25,7 @@ final class PoolClient implements StreamHandler {
     private final RequestParser requests;
     private final Fifo<Exchange> waiting = new Fifo<>();
     private boolean authenticated;
-    /** Whether he has asked to leave, and gets what he is owed. */
+    /** True after {@code QUIT}, while replies are pending. */
     private boolean leaving;
 
     private boolean gone;
@@ -85,7 +85,7 @@ final class PoolClient implements StreamHandler {
         }
     }
 
-    /** He gets what he is owed, and then the end. */
+    /** Closes the connection after the pending replies. */
     private void leave() {
         leaving = true;
         if (waiting.isEmpty()) {
@@ -129,7 +129,7 @@ final class PoolClient implements StreamHandler {
                 requests.requestBytes());
     }
 
-    /** A reply that no server is asked for. */
+    /** Replies without contacting a server. */
     private void say(byte[] reply) {
         Exchange exchange = new Exchange(this);
         waiting.add(exchange);
@@ -153,11 +153,11 @@ final class PoolClient implements StreamHandler {
         }
     }
 
-    /** The reply to the first that he waits for. */
+    /** Writes the reply to the oldest pending request. */
     private void write(byte[] reply, int offset, int length) {
         stream.write(reply, offset, length);
         if (waiting.remove().isLast) {
-            pool.ports.timers().after(0, this::giveUp); // what is ready by then still leaves
+            pool.ports.timers().after(0, this::giveUp); // replies that are ready by then are still sent
         }
     }
 
@@ -179,7 +179,7 @@ final class PoolClient implements StreamHandler {
         answer(exchange, error, 0, error.length);
     }
 
-    /** Ends the connection at once: what he is owed is lost. */
+    /** Closes the connection immediately and drops the pending replies. */
     void end() {
         if (!gone) {
             gone = true;

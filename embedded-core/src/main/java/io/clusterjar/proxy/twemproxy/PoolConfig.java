@@ -12,43 +12,35 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A pool of {@code nutcracker.yml}: a port for clients, and servers that share the keys. Immutable. */
+/** A pool in {@code nutcracker.yml}: a listening address and the servers that share the keys. Immutable. */
 public final class PoolConfig {
     private static final String LISTEN = "listen";
 
     private final Map<String, String> values;
 
-    /** What the statistics call it. */
     final String name;
-    /** Where clients connect; port 0 lets the network choose. */
+    /** Port 0 selects a free port. */
     final Address listen;
 
-    /** In the order of the file. */
     private final List<BackendConfig> written;
-    /** In the order in which nutcracker counts them: by their names, shorter ones first. */
+    /** In twemproxy's order: by name length, then by name. */
     final List<BackendConfig> servers;
 
     final KeyHash hash;
     final Distribution distribution;
     /** Two bytes, one per char, that enclose the hashed part of a key; empty for none. */
     final String hashTag;
-    /** How long a server may take to answer; 0 or less: for ever. */
+    /** The reply timeout; 0 or less for none. */
     final int timeoutMs;
-    /** Password that clients have to give and servers are given; empty for none. */
+    /** The password for both clients and servers; empty for none. */
     final String redisAuth;
 
     final int redisDb;
-    /** Whether servers are connected before there are clients. */
     final boolean preconnect;
-    /** Whether a server that fails is left out for a while. */
     final boolean autoEjectHosts;
-    /** Most connections to a server. */
     final int serverConnections;
-    /** How long a server that was ejected is left out. */
     final int serverRetryTimeoutMs;
-    /** How often in a row a server may fail before it is ejected. */
     final int serverFailureLimit;
-    /** Whether silent connections are probed. */
     final boolean tcpKeepAlive;
 
     private PoolConfig(String name, Map<String, String> values, List<BackendConfig> servers) {
@@ -74,9 +66,9 @@ public final class PoolConfig {
         serverFailureLimit = from.number("server_failure_limit", 2, 0);
         tcpKeepAlive = from.flag("tcpkeepalive");
         boolean redis = from.flag("redis");
-        from.number("backlog", 512, 0); // the machine keeps its own
-        from.number("client_connections", 0, 0); // nutcracker reads it, and lets everybody in
-        from.flag("reuseport"); // there is one process
+        from.number("backlog", 512, 0); // ignored: the system default applies
+        from.number("client_connections", 0, 0); // ignored, as in twemproxy
+        from.flag("reuseport"); // ignored: there is only one process
         from.checkKnown();
         if (!redis) {
             throw new IllegalArgumentException("redis=false: only pools with \"redis: true\" are supported");
@@ -101,11 +93,11 @@ public final class PoolConfig {
     }
 
     /**
-     * Reads what the file says of a pool.
+     * Parses a pool.
      *
-     * @param values directives with their values; those that are missing have nutcracker's defaults
-     * @param servers the lines of {@code servers}
-     * @throws IllegalArgumentException when nutcracker would not start with it, or it wants what cannot be had here
+     * @param values the directives; missing ones get twemproxy's defaults
+     * @param servers the entries of {@code servers}
+     * @throws IllegalArgumentException if twemproxy would reject the pool, or it needs an unsupported feature
      */
     public static PoolConfig of(String name, Map<String, String> values, List<String> servers) {
         try {
@@ -118,22 +110,20 @@ public final class PoolConfig {
         }
     }
 
-    /** What the statistics call it. */
     public String name() {
         return name;
     }
 
-    /** Where clients connect. */
     public Address listen() {
         return listen;
     }
 
-    /** Its servers, in the order of the file. */
+    /** Returns the servers in file order. */
     public List<BackendConfig> servers() {
         return written;
     }
 
-    /** The same pool with another value of a directive; null for its default. */
+    /** Returns a copy with one directive changed. Null restores the default. */
     public PoolConfig with(String directive, @Nullable String value) {
         Map<String, String> others = new LinkedHashMap<>(values);
         if (value == null) {
@@ -144,15 +134,15 @@ public final class PoolConfig {
         return new PoolConfig(name, others, written);
     }
 
-    /** The same pool with its clients' door elsewhere. */
+    /** Returns a copy with another listening address. */
     public PoolConfig at(Address door) {
         return with(LISTEN, door.toString());
     }
 
     /**
-     * The same pool with its servers elsewhere. Where a key is kept depends on their names, and these stay.
+     * Returns a copy with other server addresses. The names are kept, so the key distribution does not change.
      *
-     * @param places one for each server, in the order of the file; there may be more
+     * @param places one address per server, in file order; extra ones are ignored
      */
     public PoolConfig moved(List<Address> places) {
         List<BackendConfig> others = new ArrayList<>(written.size());

@@ -7,31 +7,26 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 
-/** The servers of a pool that are in use, laid out as its {@link Distribution} has it: finds the one of a hash. */
+/** Maps a key hash to one of the live servers of a pool, according to its {@link Distribution}. */
 interface Ring {
-    /**
-     * The server that is responsible.
-     *
-     * @param hash of a key, unsigned
-     * @return the index of the server in its pool
-     */
+    /** Returns the pool index of the server for an unsigned hash. */
     int serverOf(int hash);
 
     /**
-     * A server that may be responsible for keys.
+     * A live server.
      *
-     * @param index which one of its pool it is
-     * @param name what ketama knows it by
-     * @param weight its share of the keys, 1 or more
+     * @param index the index in the pool
+     * @param name the name that ketama hashes
+     * @param weight the relative share of keys; at least 1
      */
     record Share(int index, String name, int weight) {}
 
-    /** Every key has one chance to be here or there, each time anew; weights do not count. */
+    /** Selects a random server for each request and ignores weights. */
     static Ring random(List<Share> shares, RandomSource random) {
         return hash -> shares.get(random.nextInt(shares.size())).index();
     }
 
-    /** Each server stands as often in a row as it weighs; the hash counts along the row. */
+    /** Selects by hash modulo the total weight. */
     static Ring modula(List<Share> shares) {
         int[] row = shares.stream()
                 .flatMapToInt(share ->
@@ -40,19 +35,21 @@ interface Ring {
         return hash -> row[Integer.remainderUnsigned(hash, row.length)];
     }
 
-    /** Consistent hashing: each server has about 160 points on a circle, and a key belongs to the point after it. */
+    /**
+     * Selects by consistent hashing, with about 160 points per server. A key belongs to the next point on the circle.
+     */
     static Ring ketama(List<Share> shares) {
         return new Ketama(shares);
     }
 
-    /** The circle of ketama, with the points where libmemcached and twemproxy put them. */
+    /** The ketama continuum, with the same points as libmemcached and twemproxy. */
     final class Ketama implements Ring {
         private static final int POINTS_OF_SERVER = 160;
         private static final int POINTS_OF_DIGEST = 4;
-        /** Keeps the share of equal servers from being rounded down to one point less. */
+        /** Prevents the share of equally weighted servers from being rounded down. */
         private static final double ROUNDING = 0.0000000001;
 
-        /** In the order of unsigned numbers, each with its highest bit flipped, so that signed ones compare alike. */
+        /** Sorted points with the sign bit flipped, so that a signed comparison gives unsigned order. */
         private final int[] points;
 
         private final int[] servers;
@@ -78,7 +75,7 @@ interface Ring {
             servers = Arrays.stream(laid).mapToInt(point -> (int) point).toArray();
         }
 
-        /** In single precision, as the others reckon: a point more or less moves keys. */
+        /** Uses single precision like twemproxy, because one point more or less would move keys. */
         private static int digests(int weight, int totalWeight, int count) {
             float part = (float) weight / (float) totalWeight;
             return (int) Math.floor((float) (part * POINTS_OF_SERVER / POINTS_OF_DIGEST * count + ROUNDING));

@@ -4,15 +4,12 @@ import io.clusterjar.base.NameTable;
 import io.clusterjar.protocol.Args;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What twemproxy knows of a command: how many words it takes, and where its keys are. It passes on no command that it
- * does not know.
- */
+/** twemproxy's commands, grouped by arity and key position. Other commands are not forwarded. */
 enum Shape {
     PING(0, 0, "ping"),
     QUIT(0, 0, "quit"),
     AUTH(1, 1, "auth"),
-    /** Any server can answer. */
+    /** Any server can reply. */
     COMMAND(0, 0, "command"),
     NO_KEY(0, Integer.MAX_VALUE, "lolwut"),
     KEY(
@@ -24,7 +21,7 @@ enum Shape {
             2,
             "expire expireat pexpire pexpireat append decrby getbit getset incrby incrbyfloat setnx hexists hget "
                     + "hstrlen lindex rpoplpush sismember zrank zrevrank zscore"),
-    /** Nutcracker reads it, and gives the client up when it is to pass it on. */
+    /** twemproxy parses this command, but disconnects the client instead of forwarding it. */
     MOVE(2, 2, "move"),
     KEY_AND_2(
             3,
@@ -41,17 +38,17 @@ enum Shape {
                     + "zinterstore zmscore zpopmax zpopmin zrandmember zrange zrangebylex zrangebyscore zrangestore "
                     + "zrem zrevrange zrevrangebylex zrevrangebyscore zscan zunion zunionstore geodist geopos geohash "
                     + "geoadd georadius georadiusbymember geosearch geosearchstore restore"),
-    /** Each server gets its own keys, and the arrays that they answer with are put together. */
+    /** Split by server; the array replies are merged. */
     MGET(1, Integer.MAX_VALUE, "mget"),
-    /** Each server gets its own keys, and the numbers that they answer with are added. */
+    /** Split by server; the integer replies are summed. */
     COUNTED(1, Integer.MAX_VALUE, "del unlink touch"),
-    /** Each server gets its own keys and values. */
+    /** Split by server into key-value pairs. */
     MSET(2, Integer.MAX_VALUE, "mset"),
-    /** The first key stands behind their number. */
+    /** The first key follows the key count. */
     SCRIPT(3, Integer.MAX_VALUE, "eval evalsha");
 
     private static final int MANY = Integer.MAX_VALUE;
-    /** A key has to fit into one of nutcracker's buffers, which are of 16 KB with 48 bytes for itself. */
+    /** A key must fit into one of twemproxy's buffers: 16 KB minus a 48-byte header. */
     private static final int KEY_LIMIT_BYTES = 16 * 1024 - 48;
 
     private static final NameTable<Shape> BY_NAME = new NameTable<>();
@@ -68,14 +65,14 @@ enum Shape {
     private final int most;
     private final String[] names;
 
-    /** A shape of those who take from {@code least} to {@code most} words after their name. */
+    /** The argument counts exclude the command name. */
     Shape(int least, int most, String names) {
         this.least = least;
         this.most = most;
         this.names = names.split(" ");
     }
 
-    /** The shape of a request; null when nutcracker would not take it. */
+    /** Classifies a request. Returns null if twemproxy would reject it. */
     static @Nullable Shape of(Args args) {
         Shape shape = BY_NAME.find(args.buffer(), args.offset(0), args.length(0));
         int words = args.count() - 1;
@@ -102,7 +99,7 @@ enum Shape {
         return true;
     }
 
-    /** Whether the number of keys is one, and there are as many. */
+    /** Returns true if the key count is a positive integer. */
     private static boolean hasKeys(Args args) {
         long count = 0;
         for (int i = 0; i < args.length(2); i++) {
@@ -115,7 +112,7 @@ enum Shape {
         return count > 0 && args.length(2) > 0;
     }
 
-    /** Which word is the first key; 0 when there is none. */
+    /** Returns the argument index of the first key, or 0 if there is none. */
     int firstKey() {
         return switch (this) {
             case PING, QUIT, AUTH, COMMAND, NO_KEY -> 0;
@@ -124,7 +121,7 @@ enum Shape {
         };
     }
 
-    /** How many words of a request belong to each key that may go to a server of its own; 0 when it stays whole. */
+    /** Returns the number of arguments per key for a command that can be split, otherwise 0. */
     int wordsOfPart() {
         return switch (this) {
             case MGET, COUNTED -> 1;

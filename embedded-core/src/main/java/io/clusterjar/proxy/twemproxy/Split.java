@@ -11,16 +11,16 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for keys of several servers: each gets a request of its own, and what they answer becomes one reply. Where
- * one fails the client hears of that alone, whatever the others have done.
+ * A multi-key request that is split by server, with the replies merged. If one part fails, the client gets only that
+ * error, even if other parts have been executed.
  */
 final class Split {
     private final Exchange whole;
     private final Shape shape;
-    /** Of MGET, what each key has. */
+    /** For {@code MGET}, the encoded value of each key. */
     private final byte[][] values;
 
-    /** How each server has failed; null for one that has not. */
+    /** The failure of each server, or null. */
     private final @Nullable Loss[] losses;
 
     private long sum;
@@ -33,7 +33,7 @@ final class Split {
         losses = new Loss[servers];
     }
 
-    /** Sends the parts of a request to their servers; {@code whole} gets the reply. */
+    /** Sends the parts to their servers. {@code parent} receives the merged reply. */
     static void send(Pool pool, Exchange whole, Shape shape, Args args) {
         int step = shape.wordsOfPart();
         int keys = (args.count() - 1) / step;
@@ -95,7 +95,7 @@ final class Split {
         whole.client.answer(whole, out.buffer(), 0, out.length());
     }
 
-    /** How the first server has failed that has more to say of it than that it ended in order; null when none has. */
+    /** Returns the first failure, preferring any other reason to a clean close, or null. */
     private @Nullable Loss loss() {
         Loss found = null;
         for (Loss loss : losses) {
@@ -106,10 +106,10 @@ final class Split {
         return found;
     }
 
-    /** What one server is asked. */
+    /** The request to one server. */
     private final class Part extends Pending {
         private final int server;
-        /** Which keys of the request it has. */
+        /** Indexes of this part's keys in the original request. */
         private final int[] keys;
 
         Part(int server, int[] keys) {
@@ -165,7 +165,7 @@ final class Split {
         @Override
         public void onLost(Loss reason) {
             losses[server] = reason;
-            whole.isLast |= shape == Shape.MGET; // nutcracker has nothing to put together then, and gives the client up
+            whole.isLast |= shape == Shape.MGET; // twemproxy cannot merge the replies and disconnects the client
             settled();
         }
     }

@@ -2,7 +2,7 @@ package io.clusterjar.proxy.twemproxy;
 
 import java.util.List;
 
-/** The statistics as nutcracker hands them out: JSON in one line, with its names and in its order. */
+/** Formats statistics as twemproxy does: one line of JSON with the same names and order. */
 final class StatsPage {
     private static final String VERSION = "0.5.0";
 
@@ -10,13 +10,6 @@ final class StatsPage {
 
     private StatsPage() {}
 
-    /**
-     * The page.
-     *
-     * @param source what the machine is called
-     * @param uptimeSeconds how long the process has run
-     * @param timestampSeconds now, since the epoch
-     */
     static String of(List<Pool> pools, String source, long uptimeSeconds, long timestampSeconds) {
         StatsPage page = new StatsPage();
         page.out.append("\"service\":\"nutcracker\", \"source\":\"").append(source);
@@ -24,7 +17,7 @@ final class StatsPage {
         long made = 0;
         long open = 0;
         for (Pool pool : pools) {
-            made += 1 + pool.connectionsMade; // its door is one to nutcracker
+            made += 1 + pool.connectionsMade; // twemproxy counts the listener as a connection
             open += 1 + pool.clientCount();
             for (Backend server : pool.servers) {
                 open += server.links();
@@ -46,7 +39,7 @@ final class StatsPage {
         number("client_connections", pool.clientCount());
         number("server_ejects", pool.ejections);
         number("forward_error", pool.forwardErrors);
-        number("fragments", 0); // counted by nobody since 0.4
+        number("fragments", 0); // twemproxy has not counted these since 0.4
         pool.servers.forEach(this::server);
         end();
     }
@@ -77,7 +70,7 @@ final class StatsPage {
         out.append('"').append(name).append("\":").append(value).append(", ");
     }
 
-    /** In place of what is behind the last number, or the last one within. */
+    /** Replaces the trailing separator with a closing brace. */
     private void end() {
         out.setLength(out.length() - (out.charAt(out.length() - 1) == ' ' ? 2 : 1));
         out.append("},");

@@ -1,6 +1,8 @@
 /**
- * A twemproxy: reads {@code nutcracker.yml}, puts each key where nutcracker puts it, and answers as nutcracker does.
- * Knows servers by their addresses only, whoever runs them.
+ * An emulation of twemproxy (nutcracker) with the same key distribution and replies.
+ * {@link io.clusterjar.proxy.twemproxy.Nutcracker} runs the pools that
+ * {@link io.clusterjar.proxy.twemproxy.NutcrackerFile} reads. Must know servers only by address, so that they can be
+ * embedded or external.
  */
 @NullMarked
 package io.clusterjar.proxy.twemproxy;

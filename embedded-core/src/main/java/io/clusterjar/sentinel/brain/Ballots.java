@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who leads a failover: one vote an epoch and master, written down before it is told; the majority decides. */
+/**
+ * The election of a failover leader. A sentinel votes once per master and epoch, and saves the vote before it replies.
+ */
 final class Ballots {
     private static final int ASK_PERIODS_VALID = 5;
     private static final String NOBODY = "*";
@@ -22,8 +24,8 @@ final class Ballots {
     }
 
     /**
-     * Votes for a sentinel that wants to lead the failover of {@code master}, unless there is a vote of that epoch, or a
-     * later one. {@link MonitoredMaster#leader} and {@code leaderEpoch} are the vote that counts.
+     * Votes for {@code candidate} unless this or a later epoch already has a vote ({@code sentinelVoteLeader}). The
+     * effective vote is in {@link MonitoredMaster#leader} and {@code leaderEpoch}.
      */
     void vote(MonitoredMaster master, long epoch, String candidate) {
         if (epoch > state.currentEpoch) {
@@ -39,11 +41,10 @@ final class Ballots {
         state.trace.onLeaderVote(master.name, candidate, master.leaderEpoch);
         events.warn("+vote-for-leader", master, candidate + " " + master.leaderEpoch);
         if (!candidate.equalsIgnoreCase(state.id)) {
-            master.failoverStartMs = state.soonMs(); // that one shall have time to do it
+            master.failoverStartMs = state.soonMs(); // delay this sentinel's own attempt
         }
     }
 
-    /** A greater epoch was heard of: this sentinel goes along. */
     void reach(MonitoredMaster master, long epoch) {
         state.currentEpoch = epoch;
         state.save();
@@ -51,8 +52,8 @@ final class Ballots {
     }
 
     /**
-     * Who leads the failover of {@code epoch}, or null when nobody has enough votes. This sentinel votes for whoever has
-     * most, or for itself.
+     * Returns the leader for {@code epoch}, or null if no candidate has enough votes ({@code sentinelGetLeader}). Votes
+     * for the candidate with the most votes, or for this sentinel if there is none.
      */
     @Nullable
     String leader(MonitoredMaster master, long epoch) {
@@ -86,7 +87,7 @@ final class Ballots {
         return first;
     }
 
-    /** Asks the other sentinels whether they hold {@code master} for down, and in a failover for their vote. */
+    /** Sends {@code IS-MASTER-DOWN-BY-ADDR} to the other sentinels. During a failover it also requests their votes. */
     void ask(MonitoredMaster master, boolean atOnce) {
         for (KnownSentinel sentinel : master.sentinels.values()) {
             long ageMs = state.nowMs() - sentinel.lastAnswerMs;
@@ -126,7 +127,7 @@ final class Ballots {
         }
     }
 
-    /** What another sentinel is told that asks: whether the master is down, who has this one's vote, and its epoch. */
+    /** Returns the reply to {@code IS-MASTER-DOWN-BY-ADDR}: the down state, the leader and the leader epoch. */
     List<Object> answer(@Nullable MonitoredMaster master, long epoch, String candidate) {
         boolean down = !state.tilt && master != null && master.subjectivelyDown;
         if (master == null || candidate.equalsIgnoreCase(NOBODY)) {

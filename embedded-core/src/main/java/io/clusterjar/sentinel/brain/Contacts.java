@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Connects to everybody who is watched, and sends what is due: questions, greetings, orders. */
+/**
+ * Connects to monitored instances and sends them {@code PING}, {@code INFO}, hello messages and reconfiguration
+ * commands.
+ */
 final class Contacts {
     private static final int MAX_PENDING_COMMANDS = 100;
     private static final long CLOSE_WATCH_MS = 1000;
@@ -22,9 +25,9 @@ final class Contacts {
         this.onHello = onHello;
     }
 
-    // ---- connecting
+    // ---- connections
 
-    /** Makes the connections that are missing, not more often than pings are sent. */
+    /** Opens missing connections, at most once per ping period. */
     void reconnect(Instance instance) {
         InstanceLink link = instance.link;
         long nowMs = state.nowMs();
@@ -37,7 +40,7 @@ final class Contacts {
         if (link.commands == null) {
             findAgain(instance);
             if (instance.address.ip().isEmpty()) {
-                return; // its name leads nowhere as yet, and to connect to no address is to connect to this machine
+                return; // unresolved: an empty address would connect to the local host
             }
             link.pendingCommands = 0;
             link.commandsSinceMs = nowMs;
@@ -62,7 +65,6 @@ final class Contacts {
         return state.actions.dial(instance.address.ip(), instance.address.port(), onEnd);
     }
 
-    /** A name may lead elsewhere by now. */
     private void findAgain(Instance instance) {
         if (state.resolveHostnames) {
             InstanceAddress before = instance.address;
@@ -73,7 +75,7 @@ final class Contacts {
         }
     }
 
-    /** Says who this is. */
+    /** Authenticates and sets the client name. */
     private void introduce(Instance instance, Wire wire, String purpose) {
         List<String> login = loginFor(instance);
         if (!login.isEmpty()) {
@@ -83,14 +85,13 @@ final class Contacts {
         tell(instance.link, wire, instance.master().renamed("CLIENT"), "SETNAME", name);
     }
 
-    /** See {@link SentinelBrain#loginFor}. */
     List<String> loginFor(Instance instance) {
         MonitoredMaster master = instance.master();
         boolean redis = instance instanceof RedisInstance;
         String password = redis ? master.authPass : state.sentinelPass;
         String user = redis ? master.authUser : state.sentinelUser;
         if (!redis && password == null && !state.actions.ownPassword().isEmpty()) {
-            password = state.actions.ownPassword(); // all sentinels of a group have the same, then
+            password = state.actions.ownPassword(); // assume that all sentinels share one requirepass
             user = null;
         }
         if (password == null) {
@@ -110,7 +111,7 @@ final class Contacts {
         }
     }
 
-    /** Something came from a master or replica: a hello, also this sentinel's own. */
+    /** Handles a Pub/Sub message. This sentinel's own hello only counts as link activity. */
     private void heard(InstanceLink link, RespValue message) {
         link.lastMessageMs = state.nowMs();
         String text = Replies.message(message);
@@ -119,9 +120,8 @@ final class Contacts {
         }
     }
 
-    // ---- what is sent at intervals
+    // ---- periodic commands
 
-    /** Sends what is due. */
     void sendWhatIsDue(Instance instance) {
         InstanceLink link = instance.link;
         if (link.disconnected || link.pending() >= MAX_PENDING_COMMANDS * link.users) {
@@ -149,7 +149,9 @@ final class Contacts {
         }
     }
 
-    /** Replicas are watched closely while one of them may become master, or has lost its own. */
+    /**
+     * Returns the {@code INFO} period. It is shorter for a replica whose master is down, failing over or disconnected.
+     */
     private long infoPeriodMs(RedisInstance instance) {
         MonitoredMaster master = instance.master();
         boolean closely = instance != master
@@ -185,7 +187,7 @@ final class Contacts {
         link.lastReplyMs = state.nowMs();
     }
 
-    /** Says who this sentinel is and what it takes for the master, to all that listen at {@code instance}. */
+    /** Publishes this sentinel's address and its master configuration through {@code instance}. */
     private void greet(Instance instance) {
         Wire wire = instance.link.commands;
         String ownHost = state.announceIp != null ? state.announceIp : wire == null ? null : wire.localHost();
@@ -215,7 +217,7 @@ final class Contacts {
                 hello.toString());
     }
 
-    /** Lets everybody who has to do with {@code master} hear news soon. */
+    /** Makes the next hello due immediately for {@code master}, its replicas and its sentinels. */
     void greetSoon(MonitoredMaster master) {
         long earlierMs = state.time(Name.PUBLISH_PERIOD) + 1;
         master.lastPublishMs -= earlierMs;
@@ -223,18 +225,18 @@ final class Contacts {
         master.replicas.values().forEach(replica -> replica.lastPublishMs -= earlierMs);
     }
 
-    // ---- orders
+    // ---- reconfiguration
 
-    /** Lets an instance be a master, as {@link #follow} lets it be a replica. */
+    /** Sends {@code SLAVEOF NO ONE} in the same transaction as {@link #follow}. */
     void promote(RedisInstance instance) {
         order(instance, "NO", "ONE");
     }
 
     /**
-     * Lets an instance follow {@code master}: it writes that down if it can, and its clients are sent away, so that
-     * they ask anew where the master is. Whether it was done is seen by its next INFO.
+     * Sends {@code SLAVEOF}, rewrites the instance's configuration and disconnects its clients, so that they look up
+     * the master again. The next {@code INFO} shows whether it succeeded.
      *
-     * @return false when it is the master itself, known by another name, who is told nothing
+     * @return false if {@code instance} is the master under another name; nothing is sent
      */
     boolean follow(RedisInstance instance, InstanceAddress master) {
         if (instance.address.isAt(master)) {

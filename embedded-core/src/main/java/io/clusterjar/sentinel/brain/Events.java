@@ -3,7 +3,9 @@ package io.clusterjar.sentinel.brain;
 import io.clusterjar.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whoever listens what happens, in Redis' words: clients by publishing, operators by scripts. */
+/**
+ * Emits Sentinel events in Redis' format to the trace, subscribers and the notification script ({@code sentinelEvent}).
+ */
 final class Events {
     private final SentinelState state;
     private final Scripts scripts;
@@ -13,7 +15,7 @@ final class Events {
         this.scripts = scripts;
     }
 
-    /** {@code <type> <name> <ip> <port>}, and of which master. */
+    /** Formats {@code <type> <name> <ip> <port>}, followed by {@code @} and the master unless the instance is one. */
     String name(Instance instance) {
         String own = instance.type() + " " + instance.name + " " + place(instance);
         MonitoredMaster master = instance.master();
@@ -24,12 +26,11 @@ final class Events {
         return state.shown(instance.address) + " " + instance.address.port();
     }
 
-    /** Something happened to {@code about} that an operator may want to know. */
+    /** Emits a warning, which also runs the notification script. */
     void warn(String type, Instance about) {
         warn(type, about, name(about));
     }
 
-    /** As {@link #warn(String, Instance)}, in other words. */
     void warn(String type, @Nullable Instance about, String message) {
         state.trace.onSentinelWarning(type, readable(message));
         state.actions.publish(type, message);
@@ -41,12 +42,12 @@ final class Events {
         }
     }
 
-    /** For people: to clients it goes a char a byte, as names came from them. */
+    /** Decodes a message as UTF-8 for the trace. Subscribers get the original bytes. */
     private static String readable(String message) {
         return Bytes.fromUtf8(Bytes.latin1(message));
     }
 
-    /** Something happened to {@code about}. */
+    /** Emits an event without running the notification script. */
     void note(String type, Instance about) {
         note(type, name(about));
     }

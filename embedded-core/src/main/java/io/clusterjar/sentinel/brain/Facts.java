@@ -3,7 +3,7 @@ package io.clusterjar.sentinel.brain;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What clients are told of an instance. */
+/** The fields that {@code SENTINEL MASTER}, {@code REPLICAS} and {@code SENTINELS} report for an instance. */
 final class Facts {
     private final SentinelState state;
     private final long nowMs;
@@ -23,7 +23,7 @@ final class Facts {
         add(name, Long.toString(value));
     }
 
-    /** Names and values in turn. */
+    /** Returns alternating field names and values. */
     List<String> of(Instance instance) {
         InstanceLink link = instance.link;
         add("name", instance.name);

@@ -8,15 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a replica the new master: the sentinel that leads chooses one, waits until it is a master, sends the other
- * replicas to it, and then the new one is watched in place of the old.
+ * The failover state machine. The elected leader selects a replica, promotes it, reconfigures the other replicas and
+ * switches to the new master ({@code sentinelFailoverStateMachine}).
  */
 final class FailoverRule {
     private static final int PING_PERIODS_VALID = 5;
     private static final int INFO_PERIODS_VALID = 3;
     private static final int DOWN_PERIODS_BEHIND = 10;
 
-    /** The best first: small priority, much data, small id; who tells no id is last. */
+    /** Orders by lowest priority value, highest offset and lowest run ID. A missing run ID sorts last. */
     private static final Comparator<KnownReplica> BEST = Comparator.<KnownReplica>comparingInt(
                     replica -> replica.priority)
             .thenComparing(Comparator.<KnownReplica>comparingLong(replica -> replica.offset)
@@ -40,9 +40,8 @@ final class FailoverRule {
         this.contacts = contacts;
     }
 
-    // ---- the beginning
 
-    /** Begins one if the master is down for enough sentinels, and nobody has tried a short time ago; whether it did. */
+    /** Starts a failover if the master is ODOWN and there was no recent attempt. Returns true if it started one. */
     boolean beginIfNeeded(MonitoredMaster master) {
         if (!master.objectivelyDown
                 || master.failoverInProgress
@@ -63,9 +62,7 @@ final class FailoverRule {
         master.go(FailoverState.WAIT_START, state.nowMs());
     }
 
-    // ---- its steps
 
-    /** Goes on if it can. */
     void advance(MonitoredMaster master) {
         if (master.failoverInProgress) {
             switch (master.state) {
@@ -131,7 +128,10 @@ final class FailoverRule {
         events.note("+failover-state-send-slaveof-noone", chosen);
     }
 
-    /** The replica to promote: reachable, heard of lately, not too long without its master; null when there is none. */
+    /**
+     * Returns the best replica that is reachable, has a recent {@code INFO} and was not disconnected from its master
+     * for too long, or null ({@code sentinelSelectSlave}).
+     */
     @Nullable
     KnownReplica best(MonitoredMaster master) {
         long nowMs = state.nowMs();
@@ -167,7 +167,7 @@ final class FailoverRule {
         master.go(FailoverState.WAIT_PROMOTION, state.nowMs());
     }
 
-    /** The chosen replica says that it is a master: from now on its address is the newer configuration. */
+    /** Handles the selected replica's report that it is a master. Its address becomes the newest configuration. */
     void promoted(MonitoredMaster master, KnownReplica chosen) {
         master.configEpoch = master.failoverEpoch;
         master.go(FailoverState.RECONF_SLAVES, state.nowMs());
@@ -206,7 +206,7 @@ final class FailoverRule {
         if (replica.reconfSent && state.nowMs() - replica.reconfSentMs > state.time(Name.SLAVE_RECONF_TIMEOUT)) {
             events.note("-slave-reconf-sent-timeout", replica);
             replica.reconfSent = false;
-            replica.reconfDone = true; // it is told once more, and nobody waits for it
+            replica.reconfDone = true; // send the command again, but stop waiting for it
         }
         if (replica.isOnItsWay() || replica.link.disconnected) {
             return false;
@@ -221,7 +221,6 @@ final class FailoverRule {
         return true;
     }
 
-    // ---- the end
 
     private void endIfDone(MonitoredMaster master) {
         KnownReplica next = master.promoted;
@@ -253,7 +252,6 @@ final class FailoverRule {
         }
     }
 
-    /** The new master is watched in place of the old one. */
     void update(MonitoredMaster master) {
         InstanceAddress next = master.promoted == null ? master.address : master.promoted.address;
         events.warn("+switch-master", master, state.switched(master, master.address, next));

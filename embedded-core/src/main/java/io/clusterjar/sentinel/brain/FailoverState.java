@@ -2,21 +2,18 @@ package io.clusterjar.sentinel.brain;
 
 import java.util.Locale;
 
-/** How far a failover is. */
+/** The phases of a failover, in order. */
 enum FailoverState {
-    /** There is none. */
     NONE,
-    /** It waits to be led by this sentinel. */
+    /** Waiting for this sentinel to be elected leader. */
     WAIT_START,
-    /** It looks for the replica to promote. */
     SELECT_SLAVE,
-    /** It waits until that one can be told. */
+    /** Waiting for a connection to the selected replica. */
     SEND_SLAVEOF_NOONE,
-    /** It waits until that one says that it is a master. */
+    /** Waiting for the selected replica to report the master role. */
     WAIT_PROMOTION,
-    /** The other replicas are told to follow. */
+    /** Pointing the other replicas at the new master. */
     RECONF_SLAVES,
-    /** It is done: the new master takes the old one's place. */
     UPDATE_CONFIG;
 
     @Override

@@ -2,7 +2,7 @@ package io.clusterjar.sentinel.brain;
 
 import io.clusterjar.sentinel.brain.SentinelTimes.Name;
 
-/** Who is down: in this sentinel's eyes, and of masters, in the eyes of enough sentinels. */
+/** Marks instances as subjectively down (SDOWN) and masters as objectively down (ODOWN). */
 final class HealthRule {
     private static final int SILENT_PUBLISH_PERIODS = 3;
 
@@ -14,7 +14,7 @@ final class HealthRule {
         this.events = events;
     }
 
-    /** Gives up links that are silent, and says whether {@code instance} is down. */
+    /** Updates the SDOWN flag and closes unresponsive links. */
     void checkSubjectively(Instance instance) {
         long nowMs = state.nowMs();
         InstanceLink link = instance.link;
@@ -36,7 +36,9 @@ final class HealthRule {
         }
     }
 
-    /** It says for long that it is a replica, or it began anew, without data perhaps, and does not serve. */
+    /**
+     * Returns true if the master has reported the replica role for too long, or has rebooted and still does not serve.
+     */
     private boolean isNoMasterAnyMore(MonitoredMaster master, long nowMs) {
         return master.reportedRole == RedisInstance.Role.REPLICA
                         && nowMs - master.reportedRoleSinceMs > master.downAfterMs + state.time(Name.INFO_PERIOD) * 2
@@ -61,7 +63,7 @@ final class HealthRule {
         }
     }
 
-    /** Says whether enough sentinels hold {@code master} for down. They need not have said so at the same time. */
+    /** Updates the ODOWN flag. The sentinels' reports need not be simultaneous. */
     void checkObjectively(MonitoredMaster master) {
         int agreeing = 0;
         if (master.subjectivelyDown) {

@@ -2,13 +2,7 @@ package io.clusterjar.sentinel.brain;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a sentinel tells all others every two seconds: where it is, and what it takes for the master.
- *
- * @param id its id
- * @param currentEpoch the greatest epoch that it knows
- * @param configEpoch the epoch by which it knows the master's address
- */
+/** The message that a sentinel publishes every two seconds, with its own address and its master configuration. */
 record Hello(
         String host,
         int port,
@@ -20,7 +14,7 @@ record Hello(
         long configEpoch) {
     private static final int PARTS = 8;
 
-    /** Reads one; null when it is none. */
+    /** Returns null if the text is not a hello message. */
     static @Nullable Hello parse(String text) {
         String[] parts = text.split(",", -1);
         if (parts.length != PARTS) {
@@ -37,7 +31,7 @@ record Hello(
                 number(parts[7]));
     }
 
-    /** The digits that a text begins with; 0 for none, as C reads numbers. */
+    /** Parses leading digits, or returns 0 if there are none, like C's {@code atoi}. */
     static long number(String text) {
         int end = 0;
         while (end < text.length() && end < 18 && Character.isDigit(text.charAt(end))) {

@@ -4,7 +4,7 @@ import io.clusterjar.config.Flaw;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** What a sentinel learns from others: that they are there, their epoch, and a newer configuration. */
+/** Processes hello messages: discovers sentinels and adopts newer epochs and configurations. */
 final class HelloRule {
     private final SentinelState state;
     private final Events events;
@@ -48,7 +48,7 @@ final class HelloRule {
                         || state.leadsTo(sentinel.address, hello.host()));
     }
 
-    /** A sentinel that is new, or has another address than before. */
+    /** Registers a sentinel that is new or has changed its address. */
     private @Nullable KnownSentinel meet(MonitoredMaster master, Hello hello) {
         boolean moved = roster.removeSentinel(master, hello.id());
         if (moved) {
@@ -62,7 +62,7 @@ final class HelloRule {
         try {
             sentinel = roster.addSentinel(master, hello.id(), hello.host(), hello.port());
         } catch (RefusedInstance e) {
-            return null; // an address that leads nowhere
+            return null; // invalid or unresolvable address
         }
         if (moved) {
             moveEverywhere(sentinel);
@@ -73,7 +73,7 @@ final class HelloRule {
         return sentinel;
     }
 
-    /** Two cannot have the same address: the one that was known there is no more. */
+    /** Removes any other sentinel that is registered at the sender's address. */
     private void replaceWhoWasThere(MonitoredMaster master, Hello hello) {
         String ip = state.resolve(hello.host());
         KnownSentinel other = roster.sentinelAt(
@@ -104,7 +104,7 @@ final class HelloRule {
         }
     }
 
-    /** The sender has a newer configuration: whoever is master there is master here. */
+    /** Adopts the sender's newer configuration. */
     private void adopt(MonitoredMaster master, KnownSentinel sender, Hello hello) {
         master.configEpoch = hello.configEpoch();
         if (hello.masterPort() == master.address.port() && state.leadsTo(master.address, hello.masterHost())) {
@@ -120,7 +120,7 @@ final class HelloRule {
         try {
             roster.switchTo(master, hello.masterHost(), hello.masterPort());
         } catch (RefusedInstance e) {
-            return; // it leads nowhere: the old address is watched on
+            return; // unresolvable: keep monitoring the old address
         }
         callReconfigScript(state, scripts, master, "observer", before, master.address);
     }

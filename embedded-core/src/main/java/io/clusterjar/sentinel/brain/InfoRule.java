@@ -4,10 +4,10 @@ import io.clusterjar.config.Flaw;
 import io.clusterjar.sentinel.brain.RedisInstance.Role;
 import io.clusterjar.sentinel.brain.SentinelTimes.Name;
 
-/** What a sentinel learns from an INFO, and what it does about it. */
+/** Processes the {@code INFO} replies of masters and replicas ({@code sentinelRefreshInstanceInfo}). */
 final class InfoRule {
     private static final String LINE_END = "\r\n";
-    /** Of all fields that matter here. There are many others, and INFO comes often. */
+    /** First letters of the relevant fields. {@code INFO} is frequent, so other lines are skipped without parsing. */
     private static final String FIRST_LETTERS = "mrs";
 
     private static final int ID_LENGTH = 40;
@@ -51,7 +51,7 @@ final class InfoRule {
         }
     }
 
-    /** Reads a line; the role that the instance has by now. */
+    /** Parses one field and returns the role known so far. */
     private Role read(RedisInstance instance, String name, String value, Role role) {
         if (instance instanceof MonitoredMaster master && isReplicaLine(name)) {
             meetReplica(master, value);
@@ -118,7 +118,7 @@ final class InfoRule {
         }
     }
 
-    /** {@code ip=..,port=..,..}, or of old masters {@code ip,port,..}. */
+    /** Registers the replica in {@code ip=..,port=..,..}, or in the old format {@code ip,port,..}. */
     private void meetReplica(MonitoredMaster master, String value) {
         String[] parts = value.split(",");
         if (parts.length < 2) {
@@ -128,7 +128,8 @@ final class InfoRule {
         int port = (int) Hello.number(parts[1].substring(parts[1].indexOf('=') + 1));
         KnownReplica known = roster.replicaAt(master, host, port);
         if (known != null) {
-            known.address = new InstanceAddress(host, known.address.ip(), port); // others hear the name that it wants
+            // announce the replica's preferred host name
+            known.address = new InstanceAddress(host, known.address.ip(), port);
         } else {
             try {
                 events.note("+slave", roster.addReplica(master, host, port));
@@ -139,7 +140,7 @@ final class InfoRule {
         }
     }
 
-    /** The reported role is remembered with its time: new configurations may be on their way. */
+    /** Records a role change with its time, so that corrections can wait for a newer configuration to arrive. */
     private void noteRole(RedisInstance instance, Role role) {
         instance.reportedRoleSinceMs = state.nowMs();
         instance.reportedRole = role;
@@ -173,7 +174,7 @@ final class InfoRule {
         return host != null && state.leadsTo(address, host);
     }
 
-    /** A replica that calls itself a master, as an old master does that is back, has to follow the master. */
+    /** Demotes a replica that reports the master role, such as a former master that has returned. */
     private void convert(KnownReplica replica) {
         long waitMs = state.time(Name.PUBLISH_PERIOD) * PUBLISH_PERIODS_TO_WAIT;
         if (!replica.promoted && mayOrder(replica, waitMs, replica.reportedRoleSinceMs)) {
@@ -181,7 +182,7 @@ final class InfoRule {
         }
     }
 
-    /** A replica that follows another master has to follow ours. */
+    /** Reconfigures a replica that replicates from the wrong master. */
     private void correct(KnownReplica replica) {
         if (mayOrder(replica, replica.master().failoverTimeoutMs, replica.reportedMasterSinceMs)) {
             order(replica, "+fix-slave-config");
@@ -194,7 +195,10 @@ final class InfoRule {
         }
     }
 
-    /** Only when all has been quiet for a while: who is wrong may be this sentinel. */
+    /**
+     * Returns true if the state has been stable for {@code waitMs}. Until then, this sentinel's view may be the stale
+     * one.
+     */
     private boolean mayOrder(KnownReplica replica, long waitMs, long sinceMs) {
         long nowMs = state.nowMs();
         long downMs = replica.subjectivelyDownSinceMs;
@@ -203,7 +207,6 @@ final class InfoRule {
                 && nowMs - sinceMs > waitMs;
     }
 
-    /** Looks how far a replica is that was told to follow the new master. */
     private void followItsWay(KnownReplica replica) {
         KnownReplica next = replica.master().promoted;
         if (replica.reconfSent

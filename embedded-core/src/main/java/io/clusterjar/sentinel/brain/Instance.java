@@ -2,7 +2,7 @@ package io.clusterjar.sentinel.brain;
 
 import org.jspecify.annotations.Nullable;
 
-/** A server that a sentinel watches, and what the sentinel knows of it. */
+/** A monitored master, replica or sentinel ({@code sentinelRedisInstance}). */
 public abstract sealed class Instance permits RedisInstance, KnownSentinel {
     final String name;
     InstanceAddress address;
@@ -13,13 +13,12 @@ public abstract sealed class Instance permits RedisInstance, KnownSentinel {
 
     long downAfterMs;
     long lastPublishMs;
-    /** Whether it is down in this sentinel's eyes. */
     boolean subjectivelyDown;
 
     long subjectivelyDownSinceMs;
-    /** Whether a script that keeps it busy has been told to end. */
+    /** True if {@code SCRIPT KILL} was sent after a {@code BUSY} reply. */
     boolean scriptKillSent;
-    /** Whether nobody watches it any more: what it still replies is ignored. */
+    /** True once the instance is no longer monitored. Late replies are ignored. */
     boolean isGone;
 
     Instance(String name, InstanceAddress address, long downAfterMs, long nowMs) {
@@ -30,33 +29,30 @@ public abstract sealed class Instance permits RedisInstance, KnownSentinel {
         lastPublishMs = nowMs;
     }
 
-    /** A master's name, a replica's address, a sentinel's id. */
+    /** Returns a master's name, a replica's address or a sentinel's ID. */
     public String name() {
         return name;
     }
 
-    /** Where it is. */
     public InstanceAddress address() {
         return address;
     }
 
-    /** Whether it is down in this sentinel's eyes. */
+    /** Returns true if the instance is subjectively down. */
     public boolean isDown() {
         return subjectivelyDown;
     }
 
-    /** Whether a connection to it is missing. */
     public boolean isDisconnected() {
         return link.disconnected;
     }
 
-    /** What Redis calls its kind. */
+    /** Returns {@code master}, {@code slave} or {@code sentinel}. */
     abstract String type();
 
-    /** The master that it belongs to, itself if it is one. */
+    /** Returns the master that this instance belongs to. A master returns itself. */
     public abstract MonitoredMaster master();
 
-    /** Nobody watches it any more. */
     void release() {
         isGone = true;
         link.release();

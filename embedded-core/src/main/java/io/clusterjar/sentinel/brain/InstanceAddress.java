@@ -4,32 +4,30 @@ import io.clusterjar.base.LiteralAddress;
 import java.util.Locale;
 
 /**
- * Where an instance is.
+ * The address of a monitored instance.
  *
- * @param hostname as it was named
- * @param ip literal address; empty as long as the name leads nowhere
- * @param port 1 to 65535, or 0 when the address turned out to be another's
+ * @param hostname the host as configured or announced
+ * @param ip the IP address; empty while the host name does not resolve
+ * @param port 1 to 65535, or 0 if the address belongs to another instance
  */
 public record InstanceAddress(String hostname, String ip, int port) {
     static final int MAX_PORT = 65_535;
 
-    /** Whether a host is named by its address; one of IPv6 may say behind a {@code %} by which way it is reached. */
+    /** Returns true for an IP literal. An IPv6 address may have a {@code %} zone suffix. */
     public static boolean isLiteral(String host) {
         int way = host.indexOf(':') < 0 ? -1 : host.indexOf('%');
         return LiteralAddress.isLiteral(way < 0 ? host : host.substring(0, way));
     }
 
-    /** Whether both lead to the same place. */
     boolean isAt(InstanceAddress other) {
         return port == other.port && ip.equalsIgnoreCase(other.ip);
     }
 
-    /** Whether both lead to the same place, or are named alike. */
     boolean isAtOrNamed(InstanceAddress other) {
         return port == other.port && (ip.equals(other.ip) || hostname.equalsIgnoreCase(other.hostname));
     }
 
-    /** {@code host:port}, a literal address of IPv6 in brackets. */
+    /** Formats {@code host:port}, with brackets around an IPv6 address. */
     static String text(String host, int port) {
         return host.contains(":") ? String.format(Locale.ROOT, "[%s]:%d", host, port) : host + ":" + port;
     }

@@ -5,17 +5,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections to one server: one for commands, and for masters and replicas one on which hellos are heard. A
- * sentinel that watches several masters is one server, so its instances share a link.
+ * The connections to one server: one for commands and, for masters and replicas, one for Pub/Sub. The instances that
+ * represent the same sentinel under different masters share a link.
  */
 final class InstanceLink {
-    /** How many instances share it. */
     int users = 1;
-    /** Whether one of the connections that belong to it is missing. */
+    /** True if either required connection is missing. */
     boolean disconnected = true;
-    /** Commands without a reply yet, on the connection for them. */
     int pendingCommands;
-    /** The same on the one for messages, which is told a few before it listens. */
+    /** Pending handshake commands on the Pub/Sub connection. */
     int pendingGreetings;
 
     @Nullable
@@ -29,16 +27,14 @@ final class InstanceLink {
     long lastMessageMs;
     long lastReconnectMs;
 
-    /** Since when a ping waits for a valid reply; 0 when none does. */
+    /** Time of the oldest ping without a valid reply, or 0. */
     long unansweredSinceMs;
 
     long lastPingMs;
-    /** When a valid reply to a ping came last. */
     long lastValidReplyMs;
-    /** When whatever reply to a ping came last. */
     long lastReplyMs;
 
-    /** As if a ping were under way: so a server that is never reached counts as down in the end. */
+    /** Starts as if a ping were pending, so that a server that is never reached is eventually marked as down. */
     InstanceLink(long nowMs) {
         beginAnew(nowMs);
     }
@@ -50,7 +46,7 @@ final class InstanceLink {
         lastReplyMs = nowMs;
     }
 
-    /** Sends a command for {@code instance}; its reply is ignored when the instance is gone by then. */
+    /** Sends a command. The reply is ignored if {@code instance} has been released meanwhile. */
     void send(Instance instance, Consumer<RespValue> onReply, String... words) {
         Wire wire = commands;
         if (wire == null) {
@@ -67,20 +63,17 @@ final class InstanceLink {
                 words);
     }
 
-    /** The connection for commands has ended from outside. */
     void commandsEnded() {
         commands = null;
         disconnected = true;
     }
 
-    /** The connection for messages has ended from outside. */
     void messagesEnded() {
         messages = null;
         pendingGreetings = 0;
         disconnected = true;
     }
 
-    /** All commands without a reply yet. */
     int pending() {
         return pendingCommands + pendingGreetings;
     }
@@ -107,7 +100,7 @@ final class InstanceLink {
         closeMessages();
     }
 
-    /** One instance less uses it; the last one closes it. */
+    /** Releases one reference. The last one closes the link. */
     void release() {
         if (--users == 0) {
             close();

@@ -1,18 +1,18 @@
 package io.clusterjar.sentinel.brain;
 
-/** A replica of a master that is watched. */
+/** A replica of a monitored master. */
 public final class KnownReplica extends RedisInstance {
     private final MonitoredMaster master;
-    /** Whether it is to be the new master. */
+    /** True if selected as the new master. */
     boolean promoted;
 
-    /** Whether it was told to follow the new master, and has not said that it does. */
+    /** True from sending {@code SLAVEOF} until the replica reports the new master. */
     boolean reconfSent;
 
     long reconfSentMs;
-    /** Whether it says that it follows the new master, but is not in sync. */
+    /** True while the replica reports the new master but has not synchronised. */
     boolean reconfInProgress;
-    /** Whether it is in sync with the new master, or took too long to wait for it. */
+    /** True if the replica has synchronised with the new master, or timed out. */
     boolean reconfDone;
 
     KnownReplica(String name, InstanceAddress address, MonitoredMaster master, long nowMs) {
@@ -30,12 +30,11 @@ public final class KnownReplica extends RedisInstance {
         return master;
     }
 
-    /** Whether clients may be told of it. */
+    /** Returns true unless {@code replica-announced no} hides the replica from clients. */
     public boolean isAnnounced() {
         return announced;
     }
 
-    /** Whether it was told to follow the new master, and has not got there. */
     boolean isOnItsWay() {
         return reconfSent || reconfInProgress;
     }

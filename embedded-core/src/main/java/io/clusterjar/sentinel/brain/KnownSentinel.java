@@ -2,16 +2,15 @@ package io.clusterjar.sentinel.brain;
 
 import org.jspecify.annotations.Nullable;
 
-/** Another sentinel that watches a master. */
+/** Another sentinel that monitors the same master. */
 public final class KnownSentinel extends Instance {
     private final MonitoredMaster master;
     long lastHelloMs;
-    /** Whether it says that the master is down. */
     boolean saysDown;
 
     long lastAnswerMs;
 
-    /** Whom it voted for. */
+    /** The leader that this sentinel voted for. */
     @Nullable
     String leader;
 

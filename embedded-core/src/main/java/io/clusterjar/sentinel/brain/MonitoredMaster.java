@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A master that a sentinel watches, with its replicas and the other sentinels that watch it. */
+/** A monitored master, with its replicas and the other sentinels that monitor it. */
 public final class MonitoredMaster extends RedisInstance {
-    /** {@code parallel-syncs} where nobody says otherwise. */
     static final int PRESET_PARALLEL_SYNCS = 1;
 
     final Map<String, KnownReplica> replicas = new LinkedHashMap<>();
     final Map<String, KnownSentinel> sentinels = new LinkedHashMap<>();
 
-    // ---- what it was told
+    // ---- configuration
 
     int quorum;
     int parallelSyncs = PRESET_PARALLEL_SYNCS;
@@ -37,35 +36,33 @@ public final class MonitoredMaster extends RedisInstance {
 
     final Map<String, String> renamedCommands = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    // ---- what it must not forget
+    // ---- persistent state
 
-    /** The epoch of the configuration by which its address is known. */
     long configEpoch;
-    /** Whom this sentinel voted for, and when. */
+    /** The leader that this sentinel voted for in {@code leaderEpoch}. */
     @Nullable
     String leader;
 
     long leaderEpoch;
 
-    // ---- how it stands
+    // ---- health
 
-    /** Whether enough sentinels say that it is down. */
     boolean objectivelyDown;
 
     long objectivelyDownSinceMs;
     boolean rebooted;
     long rebootedSinceMs;
 
-    // ---- its failover
+    // ---- failover
 
     FailoverState state = FailoverState.NONE;
     long stateSinceMs;
     boolean failoverInProgress;
-    /** Whether an operator wants it, whoever else agrees. */
+    /** True after {@code SENTINEL FAILOVER}, which needs no agreement. */
     boolean forced;
 
     long failoverEpoch;
-    /** When the last attempt began, by whomever. */
+    /** Start of the last attempt by any sentinel. */
     long failoverStartMs;
 
     @Nullable
@@ -87,37 +84,31 @@ public final class MonitoredMaster extends RedisInstance {
         return this;
     }
 
-    /** Its replicas. */
     public Collection<KnownReplica> replicas() {
         return replicas.values();
     }
 
-    /** The other sentinels that watch it. */
     public Collection<KnownSentinel> sentinels() {
         return sentinels.values();
     }
 
-    /** Whether enough sentinels say that it is down. */
     public boolean isObjectivelyDown() {
         return objectivelyDown;
     }
 
-    /** Whether somebody else is being made master in its place. */
     public boolean isFailingOver() {
         return failoverInProgress;
     }
 
-    /** The epoch of the configuration by which its address is known. */
     public long configEpoch() {
         return configEpoch;
     }
 
-    /** How many sentinels have to agree that it is down. */
     public int quorum() {
         return quorum;
     }
 
-    /** Where clients find the master: in a failover the new one, as soon as it is a master. */
+    /** Returns the address for clients. During a failover, this is the new master as soon as it has been promoted. */
     public InstanceAddress currentAddress() {
         KnownReplica next = promoted;
         return failoverInProgress && next != null && state.compareTo(FailoverState.RECONF_SLAVES) >= 0
@@ -125,25 +116,24 @@ public final class MonitoredMaster extends RedisInstance {
                 : address;
     }
 
-    /** The command that its servers know by this name. */
+    /** Applies {@code rename-command} to a command name. */
     public String renamed(String command) {
         return renamedCommands.getOrDefault(command, command);
     }
 
-    /** Its replicas and sentinels count as down after as long as it does. */
+    /** Sets {@code down-after-milliseconds} for the master, its replicas and its sentinels. */
     void downAfter(long ms) {
         downAfterMs = ms;
         replicas.values().forEach(replica -> replica.downAfterMs = ms);
         sentinels.values().forEach(sentinel -> sentinel.downAfterMs = ms);
     }
 
-    /** Goes on to the next state of its failover. */
     void go(FailoverState next, long nowMs) {
         state = next;
         stateSinceMs = nowMs;
     }
 
-    /** Whether it can be believed that it is the master, and that replicas should follow it. */
+    /** Returns true if replicas can safely be pointed at this master ({@code sentinelMasterLooksSane}). */
     boolean looksSane(long nowMs, long infoPeriodMs) {
         return reportedRole == Role.MASTER
                 && !subjectivelyDown
@@ -151,7 +141,9 @@ public final class MonitoredMaster extends RedisInstance {
                 && nowMs - infoMs < infoPeriodMs * 2;
     }
 
-    /** Forgets its replicas, what was found out about it, and its failover; its vote stays. */
+    /**
+     * Clears the replicas, health and failover state. Keeps the leader epoch, so that there is no second vote in it.
+     */
     void beginAnew(boolean forgetSentinels, long nowMs) {
         releaseAll(replicas);
         if (forgetSentinels) {

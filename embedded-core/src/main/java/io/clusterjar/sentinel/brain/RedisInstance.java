@@ -2,13 +2,12 @@ package io.clusterjar.sentinel.brain;
 
 import org.jspecify.annotations.Nullable;
 
-/** A master or a replica, and what it has told of itself by {@code INFO}. */
+/** A monitored master or replica, with the state from its last {@code INFO} reply. */
 public abstract sealed class RedisInstance extends Instance permits MonitoredMaster, KnownReplica {
-    /** What an instance says it is. */
     enum Role {
         MASTER("master"),
         REPLICA("slave"),
-        /** It has said nothing about it. */
+        /** The reply contained no role. */
         UNKNOWN("slave");
 
         private final String label;
@@ -23,7 +22,6 @@ public abstract sealed class RedisInstance extends Instance permits MonitoredMas
         }
     }
 
-    /** When INFO came last; 0 when none has come. */
     long infoMs;
 
     @Nullable
@@ -32,13 +30,13 @@ public abstract sealed class RedisInstance extends Instance permits MonitoredMas
     Role reportedRole;
     long reportedRoleSinceMs;
 
-    // ---- of a replica, or what calls itself one
+    // ---- reported in the replica role
 
     @Nullable
     String reportedMasterHost;
 
     int reportedMasterPort;
-    /** When it said last that it follows another master. */
+    /** Time when the reported master last changed. */
     long reportedMasterSinceMs;
 
     boolean masterLinkUp;
@@ -57,12 +55,11 @@ public abstract sealed class RedisInstance extends Instance permits MonitoredMas
         reportedMasterSinceMs = nowMs;
     }
 
-    /** When its last INFO came, and 0 when none has come. */
+    /** Returns the time of the last {@code INFO} reply, or 0. */
     public long infoMs() {
         return infoMs;
     }
 
-    /** The last INFO that it gave. */
     public @Nullable String info() {
         return info;
     }

@@ -1,6 +1,6 @@
 package io.clusterjar.sentinel.brain;
 
-/** An instance that cannot be watched; the message is Redis'. */
+/** Thrown when an instance cannot be monitored. The message is Redis' error text. */
 public final class RefusedInstance extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,6 @@ public final class RefusedInstance extends RuntimeException {
         super(message, null, false, false);
     }
 
-    /** Why. */
     public String text() {
         return String.valueOf(getMessage());
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who is watched: takes instances in, finds them, lets them go, and gives a master another address. */
+/** Adds, finds and removes monitored instances, and switches the address of a master. */
 final class Roster {
     private final SentinelState state;
     private final Events events;
@@ -32,7 +32,7 @@ final class Roster {
         return replica;
     }
 
-    /** Takes in a sentinel, which shares the link that other masters of ours have to the same one. */
+    /** Adds a sentinel. It shares the link if another master already has the same sentinel. */
     KnownSentinel addSentinel(MonitoredMaster master, String id, String hostname, int port) {
         InstanceAddress address = state.locate(hostname, port, true);
         refuseTwin(master.sentinels, id, "Duplicate runid for sentinel.");
@@ -56,7 +56,7 @@ final class Roster {
         }
     }
 
-    /** The replica of {@code master} at that address, which may be known by another name. */
+    /** Finds a replica by address, even if it is registered under another name. */
     @Nullable
     KnownReplica replicaAt(MonitoredMaster master, String hostname, int port) {
         InstanceAddress address = find(hostname, port, false);
@@ -72,7 +72,7 @@ final class Roster {
                         .orElse(null);
     }
 
-    /** Forgets a sentinel; whether it was known. */
+    /** Returns true if the sentinel was known. */
     boolean removeSentinel(MonitoredMaster master, String id) {
         KnownSentinel removed = master.sentinels.remove(id);
         if (removed != null) {
@@ -81,7 +81,6 @@ final class Roster {
         return removed != null;
     }
 
-    /** Any sentinel that is said to be at an address. */
     @Nullable
     KnownSentinel sentinelAt(MonitoredMaster master, InstanceAddress address) {
         for (KnownSentinel sentinel : master.sentinels.values()) {
@@ -100,7 +99,6 @@ final class Roster {
         }
     }
 
-    /** The master at that address. */
     @Nullable
     MonitoredMaster masterAt(String hostname, int port) {
         InstanceAddress address = find(hostname, port, true);
@@ -112,7 +110,7 @@ final class Roster {
         return null;
     }
 
-    /** Watches another address for the master: who was there is a replica now, as all others are. */
+    /** Switches the master to a new address. The old master and all other replicas become its replicas. */
     void switchTo(MonitoredMaster master, String hostname, int port) {
         InstanceAddress next = state.locate(hostname, port, false);
         List<InstanceAddress> replicas = new ArrayList<>();

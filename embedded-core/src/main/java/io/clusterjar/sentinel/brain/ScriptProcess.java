@@ -1,26 +1,20 @@
 package io.clusterjar.sentinel.brain;
 
-/** A script that was started. */
+/** A started notification or client reconfiguration script. */
 public interface ScriptProcess {
-    /** How it ended of itself. */
     enum End {
-        /** It runs. */
         NOT_YET,
-        /** With {@link ScriptProcess#exitCode}. */
         EXITED,
-        /** By the signal that {@link ScriptProcess#exitCode} is. */
         KILLED
     }
 
-    /** Its process id. */
     long pid();
 
-    /** Whether and how it has ended. */
     End end();
 
-    /** Its exit code, or the signal that killed it. */
+    /** Returns the exit code, or the signal number if the script was killed. */
     int exitCode();
 
-    /** Kills it; its end comes later. */
+    /** Kills the script asynchronously. */
     void kill();
 }

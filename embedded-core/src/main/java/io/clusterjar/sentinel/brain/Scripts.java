@@ -7,50 +7,46 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scripts that operators want to be called: one after the other as they came, some at a time, again when they fail,
- * and not for ever.
+ * The FIFO queue of notification and client reconfiguration scripts, with limits on concurrency, run time and retries.
  */
 public final class Scripts {
-    /** How many may wait and run; the oldest that waits gives way. */
+    /** Limit on queued and running scripts. The oldest one that is not running is dropped. */
     static final int MAX_QUEUE = 256;
 
     static final int MAX_RUNNING = 16;
     static final int MAX_RUNS = 10;
     private static final int TRY_AGAIN = 1;
 
-    /** A script that is to run, or runs. */
     public static final class Job {
         private final List<String> words;
         private @Nullable ScriptProcess process;
         private int runs;
-        /** When it began; of one that waits, before when it must not begin. */
+        /** Start time of a running job, or earliest start time of a queued one. */
         private long timeMs;
 
         Job(List<String> words) {
             this.words = List.copyOf(words);
         }
 
-        /** Its path and arguments. */
+        /** Returns the path and arguments. */
         public List<String> words() {
             return words;
         }
 
-        /** Whether it runs. */
         public boolean isRunning() {
             return process != null;
         }
 
-        /** Its process id; 0 when it does not run. */
+        /** Returns the process ID, or 0 if the job is not running. */
         public long pid() {
             return process == null ? 0 : process.pid();
         }
 
-        /** How often it was begun. */
         public int runs() {
             return runs;
         }
 
-        /** For how long it has run, or has to wait. */
+        /** Returns the elapsed time of a running job, or the remaining delay of a queued one. */
         public long timeMs(long nowMs) {
             return isRunning() ? nowMs - timeMs : Math.max(0, timeMs == 0 ? 0 : timeMs - nowMs);
         }
@@ -66,12 +62,10 @@ public final class Scripts {
         this.times = times;
     }
 
-    /** All that wait and run, in the order in which they came. */
     public List<Job> jobs() {
         return List.copyOf(queue);
     }
 
-    /** How many run. */
     public int running() {
         return running;
     }
@@ -83,7 +77,7 @@ public final class Scripts {
         }
     }
 
-    /** Begins what may begin, sees to what has ended, and ends what takes too long. */
+    /** Starts due scripts, collects terminated ones and kills those that have timed out. */
     void advance(BiConsumer<String, String> warnings) {
         if (queue.isEmpty()) {
             return;
@@ -126,7 +120,7 @@ public final class Scripts {
         queue.remove(job);
     }
 
-    /** The sentinel ends, and with it what it has begun. */
+    /** Kills the running scripts and clears the queue. */
     public void close() {
         for (Job job : queue) {
             if (job.process != null) {

@@ -3,44 +3,43 @@ package io.clusterjar.sentinel.brain;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a sentinel sees of the world, and does to it. */
+/** The state machine's access to the clock, network, configuration file and scripts. */
 public interface SentinelActions {
-    /** Wall time in milliseconds: the same within a turn. */
+    /** Returns the wall-clock time, which is constant within an event-loop iteration. */
     long nowMs();
 
     /**
      * Connects to a server.
      *
-     * @param onEnd called when it could not be, or has ended from outside
+     * @param onEnd called if the attempt fails or the connection is lost
      */
     Wire dial(String ip, int port, Runnable onEnd);
 
-    /** The literal address of a host name; null when it has none, or this sentinel cannot find out. */
+    /** Returns the IP address of a host, or null if it cannot be resolved. */
     @Nullable
     String resolve(String hostname);
 
-    /** The port that others reach this sentinel at. */
+    /** Returns the port that other sentinels connect to. */
     int ownPort();
 
-    /** The password that this sentinel asks its own clients for; empty for none. */
+    /** Returns this sentinel's {@code requirepass}, or an empty string. */
     String ownPassword();
 
-    /** Tells subscribers of the channel {@code type}. */
+    /** Publishes an event on the channel {@code type}. */
     void publish(String type, String message);
 
-    /** Writes the configuration with what this sentinel must not forget, with fsync, before it returns; whether it could. */
+    /** Writes and fsyncs the configuration file. Returns false on failure. */
     boolean save();
 
-    /** Ends the process at once. */
+    /** Terminates the process immediately. */
     void crash();
 
-    /** Whether a script is there and may be run. */
     boolean isExecutable(String path);
 
     /**
-     * Runs a script; one that cannot be begun ends at once with 2.
+     * Starts a script. A script that cannot be started exits immediately with code 2.
      *
-     * @param words its path and its arguments
+     * @param words the path and arguments
      */
     ScriptProcess run(List<String> words);
 }

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One sentinel: watches masters, agrees with others on who is down, and leads failovers
- * (<a href="https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/">Sentinel</a>). Ten times a second or
- * more it looks at everything ({@link #onTimer()}); what others reply comes through their {@link Wire}s.
+ * The <a href="https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/">Sentinel</a> state machine:
+ * monitors masters, agrees with other sentinels on failures and leads failovers. It is driven by {@link #onTimer()}, at
+ * least ten times per second, and by replies on its {@link Wire}s. Runs on the node's thread.
  */
 public final class SentinelBrain {
     private final SentinelState state;
@@ -30,10 +30,10 @@ public final class SentinelBrain {
     private long lastTimerMs;
 
     /**
-     * A sentinel that watches nobody yet.
+     * Creates a sentinel without masters.
      *
-     * @param id 40 hexadecimal digits, unless its file knows better
-     * @param flaws mistakes that tests have planted
+     * @param id 40 hexadecimal digits; {@code myid} in the configuration file overrides it
+     * @param flaws the bugs that a test has injected
      */
     public SentinelBrain(
             String id, SentinelActions actions, SentinelTrace trace, RandomSource random, Predicate<Flaw> flaws) {
@@ -70,9 +70,8 @@ public final class SentinelBrain {
         new InfoRule(state, events, roster, contacts, failover).onInfo(instance, info);
     }
 
-    // ---- what happens
+    // ---- events
 
-    /** It begins to work, with what it was told before. */
     public void start() {
         lastTimerMs = state.nowMs();
         state.masters.values().forEach(this::noteMonitored);
@@ -82,7 +81,6 @@ public final class SentinelBrain {
         events.warn("+monitor", master, events.name(master) + " quorum " + master.quorum);
     }
 
-    /** Looks at everything that there is. */
     public void onTimer() {
         checkTime();
         List<MonitoredMaster> all = new ArrayList<>(state.masters.values());
@@ -98,8 +96,8 @@ public final class SentinelBrain {
     }
 
     /**
-     * When time has jumped, everybody seems to be silent for long, and it is this sentinel that stood still or has a wrong
-     * clock: for a while it looks on and does nothing.
+     * Enters TILT mode if the clock has jumped or the process has stalled, because all instances would appear to be
+     * down. In TILT mode the sentinel monitors but takes no action.
      */
     private void checkTime() {
         long nowMs = state.nowMs();
@@ -136,39 +134,38 @@ public final class SentinelBrain {
         }
     }
 
-    /** Another sentinel greets by {@code PUBLISH}. */
+    /** Handles a hello message sent directly with {@code PUBLISH}. */
     public void onHello(String text) {
         hellos.onHello(text);
     }
 
     /**
-     * Another sentinel asks whether the master at an address is down, and for a vote unless {@code candidate} is
-     * {@code *}.
+     * Handles {@code IS-MASTER-DOWN-BY-ADDR}, which also requests a vote unless {@code candidate} is {@code *}.
      *
-     * @return 1 or 0, who has this sentinel's vote or {@code *}, and the epoch of that vote
+     * @return 1 if the master is down or else 0, the leader voted for or {@code *}, and the epoch of that vote
      */
     public List<Object> onQuestion(String host, int port, long epoch, String candidate) {
         return ballots.answer(roster.masterAt(host, port), epoch, candidate);
     }
 
-    /** It ends: links are closed, scripts are killed. */
+    /** Closes all links and kills running scripts. */
     public void close() {
         state.masters.values().forEach(Instance::release);
         state.masters.clear();
         scripts.close();
     }
 
-    // ---- what operators want
+    // ---- administration
 
-    /** Whether a host is named by its address, or by a name that may be looked up and leads somewhere. */
+    /** Returns true for an IP literal, or for a name that resolves while {@code resolve-hostnames} is enabled. */
     public boolean canFind(String host) {
         return state.resolve(host) != null;
     }
 
     /**
-     * Watches a master from now on.
+     * Starts to monitor a master.
      *
-     * @throws RefusedInstance when there is one of that name, or the address is none
+     * @throws RefusedInstance if the name is in use or the address is invalid
      */
     public void monitor(String name, String host, int port, int quorum) {
         MonitoredMaster master = roster.addMaster(name, host, port, quorum);
@@ -176,20 +173,19 @@ public final class SentinelBrain {
         noteMonitored(master);
     }
 
-    /** Watches a master no more. */
     public void remove(MonitoredMaster master) {
         events.warn("-monitor", master);
         state.masters.remove(master.name);
         master.release();
     }
 
-    /** Forgets what it knows of a master but its name and address. */
+    /** Clears the discovered state of a master, as {@code SENTINEL RESET} does. */
     public void reset(MonitoredMaster master) {
         master.beginAnew(true, state.nowMs());
         events.warn("+reset-master", master);
     }
 
-    /** Fails a master over, whoever else agrees; false when no replica could take its place. */
+    /** Forces a failover without agreement. Returns false if there is no suitable replica. */
     public boolean failOver(MonitoredMaster master) {
         if (failover.best(master) == null) {
             return false;
@@ -199,7 +195,7 @@ public final class SentinelBrain {
         return true;
     }
 
-    /** Where operators let it crash: {@code crash-after-election}, {@code crash-after-promotion}; false for another word. */
+    /** Enables {@code crash-after-election} or {@code crash-after-promotion}. Returns false for any other name. */
     public boolean simulateFailure(String when) {
         for (SimulatedFailure failure : SimulatedFailure.values()) {
             if (failure.name().replace('_', '-').equalsIgnoreCase(when)) {
@@ -210,81 +206,71 @@ public final class SentinelBrain {
         return false;
     }
 
-    /** It does not crash any more where operators let it. */
     public void simulateNoFailure() {
         state.simulatedFailures.clear();
     }
 
-    // ---- what it knows
+    // ---- queries
 
-    /** Its id: 40 hexadecimal digits that stay. */
     public String id() {
         return state.id;
     }
 
-    /** The greatest epoch that it knows. */
     public long currentEpoch() {
         return state.currentEpoch;
     }
 
-    /** The masters that it watches. */
     public Collection<MonitoredMaster> masters() {
         return state.masters.values();
     }
 
-    /** The master of that name. */
     public @Nullable MonitoredMaster master(String name) {
         return state.masters.get(name);
     }
 
-    /** The host of an address as clients are told it. */
+    /** Returns the host name or the IP address, depending on {@code announce-hostnames}. */
     public String shown(InstanceAddress address) {
         return state.shown(address);
     }
 
-    /** What {@code +switch-master} says when a master was elsewhere before. */
+    /** Formats the {@code +switch-master} message for a master that has moved from {@code previous}. */
     public String switched(MonitoredMaster master, InstanceAddress before) {
         return state.switched(master, before, master.address());
     }
 
-    /** Whether it does nothing because of an odd clock. */
     public boolean isTilted() {
         return state.tilt;
     }
 
-    /** For how many seconds it does nothing; -1 when it does. */
+    /** Returns the seconds spent in TILT mode, or -1 outside it. */
     public long tiltSeconds() {
         return state.tilt ? (state.nowMs() - state.tiltSinceMs) / 1000 : -1;
     }
 
-    /** Bits of the failures that operators want, as {@code INFO} shows them. */
+    /** Returns the bit mask for {@code sentinel_simulate_failure_flags}. */
     public int simulatedFailures() {
         return state.simulatedFailures.stream()
                 .mapToInt(failure -> 1 << failure.ordinal())
                 .sum();
     }
 
-    /** Its periods. */
     public SentinelTimes times() {
         return state.times;
     }
 
-    /** Its scripts. */
     public Scripts scripts() {
         return scripts;
     }
 
-    /** What it was told by its file and by operators. */
     public SentinelOptions options() {
         return options;
     }
 
-    /** What clients are told of an instance: names and values in turn, in Redis' order. */
+    /** Returns alternating field names and values, in Redis' order. */
     public List<String> describe(Instance instance) {
         return new Facts(state).of(instance);
     }
 
-    /** How many sentinels could take part in a failover now, and whether they are enough. */
     public Quorum quorum(MonitoredMaster master) {
         int usable = 1;
         for (KnownSentinel sentinel : master.sentinels.values()) {
@@ -295,11 +281,11 @@ public final class SentinelBrain {
     }
 
     /**
-     * Whether a failover could be had.
+     * The result of {@code SENTINEL CKQUORUM}.
      *
-     * @param usable sentinels that are not down, this one included
-     * @param agrees whether they are enough to hold the master for down
-     * @param elects whether they are enough to elect a leader
+     * @param usable the sentinels that are not down, including this one
+     * @param agrees true if they can mark the master as ODOWN
+     * @param elects true if they can elect a leader
      */
     public record Quorum(int usable, boolean agrees, boolean elects) {}
 

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines of a configuration file that begin with {@code sentinel}: what a sentinel was told, and what it must not
- * forget. They may stand in any order; options of the sentinel itself count first, then masters, then all about these.
- * Lines have one char per byte, so names and passwords keep their bytes in any encoding.
+ * Converts between Sentinel state and {@code sentinel} directives. Directives may appear in any order: global options
+ * are applied first, then {@code monitor}, then per-master options. Lines have one char per byte, so names and
+ * passwords keep their bytes in any encoding.
  */
 public final class SentinelFile {
     private static final int ID_LENGTH = 40;
@@ -38,13 +38,12 @@ public final class SentinelFile {
         this.roster = roster;
     }
 
-    // ---- reading
 
     /**
-     * Takes what lines say.
+     * Applies directives.
      *
-     * @param lines the words of each, without {@code sentinel}; a char for each byte
-     * @throws IllegalArgumentException with Redis' text and the line that cannot be understood
+     * @param lines the arguments of each line, without the {@code sentinel} keyword
+     * @throws IllegalArgumentException with Redis' error text and the invalid line
      */
     public void read(List<List<String>> lines) {
         for (int pass = 0; pass < 3; pass++) {
@@ -135,7 +134,7 @@ public final class SentinelFile {
                 : readKnown(master, name, line.subList(2, line.size()));
     }
 
-    /** A port out of range is refused where the instance is made. */
+    /** Parses a port. The range is checked when the instance is created. */
     private static int port(String text) {
         return text.startsWith("-") ? -1 : (int) Math.min(Hello.number(text), Integer.MAX_VALUE);
     }
@@ -197,7 +196,7 @@ public final class SentinelFile {
                 roster.addReplica(master, values.get(0), port(values.get(1)));
             }
             case "known-sentinel" -> {
-                if (values.size() == 3) { // else it is of a time when sentinels had no id
+                if (values.size() == 3) { // ignore the old format without an ID
                     roster.addSentinel(master, values.get(2), values.get(0), port(values.get(1)));
                 }
             }
@@ -216,9 +215,8 @@ public final class SentinelFile {
         return "";
     }
 
-    // ---- writing
 
-    /** All lines as they are now, with {@code sentinel}, in Redis' order; what has its preset value is left out. */
+    /** Returns the current state as complete lines, in Redis' order. Default values are omitted. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("sentinel myid " + state.id);
@@ -248,7 +246,10 @@ public final class SentinelFile {
         return lines;
     }
 
-    /** In a failover the new master counts as soon as it is one; the old one then stands in its place. */
+    /**
+     * Adds the lines of a master. After a promotion, the new master is saved as the master and the old one as a
+     * replica.
+     */
     private void add(List<String> lines, MonitoredMaster master) {
         InstanceAddress current = master.currentAddress();
         String name = word(master.name);
@@ -275,7 +276,7 @@ public final class SentinelFile {
                 lines.add("sentinel rename-command " + name + " " + word(before) + " " + word(after)));
     }
 
-    /** Of a name that leads nowhere as yet, the name. */
+    /** Formats an address, with the host name if it has not resolved yet. */
     private String place(InstanceAddress address) {
         String host = state.shown(address);
         return (host.isEmpty() ? address.hostname() : host) + " " + address.port();
@@ -293,7 +294,7 @@ public final class SentinelFile {
         }
     }
 
-    /** In quotes only where it would not be read back: Redis never writes any, and does not start again then. */
+    /** Quotes a value only if it could not be read back otherwise. Redis never quotes, and then fails to restart. */
     private static String word(String value) {
         boolean plain = !value.isEmpty();
         for (int i = 0; i < value.length(); i++) {

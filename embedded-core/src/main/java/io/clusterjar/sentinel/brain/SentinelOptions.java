@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What operators tell a sentinel while it runs, about a master ({@code SENTINEL SET}) and about itself. */
+/** The options that can change at run time: per master ({@code SENTINEL SET}) and global ({@code SENTINEL CONFIG}). */
 public final class SentinelOptions {
     private static final String SCRIPTS_DENIED = "ERR Reconfiguration of scripts path is denied for security reasons."
             + " Check the deny-scripts-reconfig configuration directive in your Sentinel configuration";
@@ -21,14 +21,12 @@ public final class SentinelOptions {
         file = new SentinelFile(state, roster);
     }
 
-    /** What stands in its file, and what it must not forget. */
     public SentinelFile file() {
         return file;
     }
 
-    // ---- of a master
+    // ---- per-master options
 
-    /** What was wrong with an option. */
     private static final class Refusal extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -38,10 +36,10 @@ public final class SentinelOptions {
     }
 
     /**
-     * Sets options of a master one after the other: what comes before a mistake is set.
+     * Sets options in order, without saving the file. Those before an invalid option stay applied.
      *
-     * @param words names, each followed by its value or values
-     * @return the error that a client gets, or null; the configuration is not written yet
+     * @param words option names, each followed by its values
+     * @return the error reply, or null on success
      */
     public @Nullable String set(MonitoredMaster master, List<String> words) {
         int at = 0;
@@ -140,32 +138,23 @@ public final class SentinelOptions {
         master.replicas.values().forEach(replica -> replica.link.close());
     }
 
-    // ---- of the sentinel itself
+    // ---- global options
 
-    /** An option of the sentinel itself. */
     public enum Own {
-        /** Whether names are looked up. */
         RESOLVE_HOSTNAMES,
-        /** Whether others are told names instead of addresses. */
         ANNOUNCE_HOSTNAMES,
-        /** Where others are told that this sentinel is. */
         ANNOUNCE_IP,
-        /** At which port. */
         ANNOUNCE_PORT,
-        /** As whom it comes to other sentinels. */
         SENTINEL_USER,
-        /** With which password. */
         SENTINEL_PASS;
 
         private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-        /** As clients call it. */
         public String label() {
             return label;
         }
     }
 
-    /** What an option is. */
     public String get(Own option) {
         return switch (option) {
             case RESOLVE_HOSTNAMES -> yesNo(state.resolveHostnames);
@@ -177,7 +166,6 @@ public final class SentinelOptions {
         };
     }
 
-    /** Whether an option can have that value. */
     public static boolean takes(Own option, String value) {
         return switch (option) {
             case RESOLVE_HOSTNAMES, ANNOUNCE_HOSTNAMES -> isYesNo(value);
@@ -187,7 +175,7 @@ public final class SentinelOptions {
         };
     }
 
-    /** Sets an option to a value that it {@linkplain #takes takes}. */
+    /** Sets a value that has passed {@link #takes}. */
     public void set(Own option, String value) {
         switch (option) {
             case RESOLVE_HOSTNAMES -> state.resolveHostnames = value.equalsIgnoreCase("yes");
@@ -219,7 +207,7 @@ public final class SentinelOptions {
         return value.equalsIgnoreCase("yes") || value.equalsIgnoreCase("no");
     }
 
-    /** How old an INFO is, in milliseconds; 0 when there is none. */
+    /** Returns the age of the last {@code INFO} reply, or 0 if there is none. */
     public long ageMs(RedisInstance instance) {
         return instance.infoMs == 0 ? 0 : state.nowMs() - instance.infoMs;
     }

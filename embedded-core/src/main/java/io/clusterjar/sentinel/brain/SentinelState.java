@@ -9,15 +9,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** All that a sentinel knows: whom it watches, what it was told, and the epoch that it has reached. */
+/** The state that the parts of the state machine share: monitored masters, global options and the current epoch. */
 final class SentinelState {
-    /** Where an operator lets it crash. */
+    /** The crash points of {@code SENTINEL SIMULATE-FAILURE}. */
     enum SimulatedFailure {
         CRASH_AFTER_ELECTION,
         CRASH_AFTER_PROMOTION
     }
 
-    /** The channel on which sentinels meet. */
     static final String HELLO_CHANNEL = "__sentinel__:hello";
 
     private static final int MAX_DESYNC_MS = 1000;
@@ -31,7 +30,7 @@ final class SentinelState {
     private final RandomSource random;
     private final Predicate<Flaw> flaws;
 
-    /** 40 hexadecimal digits that stay. */
+    /** The persistent ID: 40 hexadecimal digits. */
     String id;
 
     long currentEpoch;
@@ -50,7 +49,7 @@ final class SentinelState {
     @Nullable
     String sentinelPass;
 
-    /** Whether something was odd with the time lately, so that nothing is done. */
+    /** True in TILT mode, in which the sentinel takes no action. */
     boolean tilt;
 
     long tiltSinceMs;
@@ -75,17 +74,16 @@ final class SentinelState {
         return times.of(name);
     }
 
-    /** Now, and up to a second later: so sentinels that begin together do not go on together. */
+    /** Returns the current time plus up to one second of jitter, to desynchronise sentinels. */
     long soonMs() {
         return nowMs() + random.nextInt(MAX_DESYNC_MS);
     }
 
-    // ---- where others are
 
     /**
-     * Where a host is.
+     * Resolves an address.
      *
-     * @param unresolved whether it may be nowhere as yet, when names are resolved
+     * @param unresolved true to accept a name that does not resolve yet, if {@code resolve-hostnames} is enabled
      */
     InstanceAddress locate(String hostname, int port, boolean unresolved) {
         if (port < 0 || port > InstanceAddress.MAX_PORT) {
@@ -98,13 +96,12 @@ final class SentinelState {
         return new InstanceAddress(hostname, ip == null ? "" : ip, port);
     }
 
-    /** Literal addresses are themselves; names lead somewhere only where they are to be resolved. */
+    /** Returns the IP address, or null. Names resolve only if {@code resolve-hostnames} is enabled. */
     @Nullable
     String resolve(String hostname) {
         return resolveHostnames || InstanceAddress.isLiteral(hostname) ? actions.resolve(hostname) : null;
     }
 
-    /** Whether {@code hostname} is where {@code address} is. */
     boolean leadsTo(InstanceAddress address, String hostname) {
         String ip = resolve(hostname);
         return ip != null
@@ -112,17 +109,15 @@ final class SentinelState {
                 : (resolveHostnames ? address.hostname() : address.ip()).equalsIgnoreCase(hostname);
     }
 
-    /** As this sentinel tells others of it. */
+    /** Returns the host name or the IP address, depending on {@code announce-hostnames}. */
     String shown(InstanceAddress address) {
         return announceHostnames ? address.hostname() : address.ip();
     }
 
-    /** That a master is no longer where it was, as its clients are told. */
     String switched(MonitoredMaster master, InstanceAddress before, InstanceAddress next) {
         return master.name + " " + shown(before) + " " + before.port() + " " + shown(next) + " " + next.port();
     }
 
-    // ---- what it keeps
 
     void save() {
         actions.save();

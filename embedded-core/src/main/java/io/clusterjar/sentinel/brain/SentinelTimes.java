@@ -5,35 +5,30 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The periods by which a sentinel works, in milliseconds, under the names that {@code SENTINEL DEBUG} knows them by. */
+/** The periods and timeouts that {@code SENTINEL DEBUG} can change, in milliseconds. */
 public final class SentinelTimes {
-    /** One of them. */
     public enum Name {
-        /** How often masters and replicas are asked for INFO. */
         INFO_PERIOD(10_000),
-        /** How often everybody is pinged, at least. */
         PING_PERIOD(1000),
-        /** How often other sentinels are asked whether a master is down. */
+        /** Interval between {@code IS-MASTER-DOWN-BY-ADDR} queries. */
         ASK_PERIOD(1000),
-        /** How often this sentinel says hello. */
+        /** Interval between hello messages. */
         PUBLISH_PERIOD(2000),
         /** {@code down-after-milliseconds} of new masters. */
         DEFAULT_DOWN_AFTER(30_000),
         /** {@code failover-timeout} of new masters. */
         DEFAULT_FAILOVER_TIMEOUT(180_000),
-        /** How far time may jump between two looks. */
+        /** Longest gap between two timer runs that does not trigger TILT mode. */
         TILT_TRIGGER(2000),
-        /** For how long nothing is done after such a jump. */
+        /** Duration of TILT mode. */
         TILT_PERIOD(30_000),
-        /** How long a replica may take to follow the new master. */
+        /** Time allowed for a replica to report the new master. */
         SLAVE_RECONF_TIMEOUT(10_000),
-        /** How old a link has to be before it is given up. */
+        /** Minimum age of a link before it is closed as unresponsive. */
         MIN_LINK_RECONNECT_PERIOD(15_000),
-        /** How long an election may take. */
         ELECTION_TIMEOUT(10_000),
-        /** How long a script may run. */
         SCRIPT_MAX_RUNTIME(60_000),
-        /** How long a script that failed waits for its second run. */
+        /** Delay before the first retry of a script. It doubles with each retry. */
         SCRIPT_RETRY_DELAY(30_000);
 
         private final long presetMs;
@@ -43,12 +38,11 @@ public final class SentinelTimes {
             this.presetMs = presetMs;
         }
 
-        /** As {@code SENTINEL DEBUG} calls it. */
         public String label() {
             return label;
         }
 
-        /** The one that is called so, in any case. */
+        /** Returns the setting with this label, ignoring case, or null. */
         public static @Nullable Name of(String label) {
             for (Name name : values()) {
                 if (name.label.equalsIgnoreCase(label)) {
@@ -71,12 +65,12 @@ public final class SentinelTimes {
         return values[name.ordinal()];
     }
 
-    /** Sets one, which is 1 or more. */
+    /** Sets a value, which must be positive. */
     public void set(Name name, long valueMs) {
         values[name.ordinal()] = valueMs;
     }
 
-    /** All, by their labels in capital letters. */
+    /** Returns all values by upper-case label. */
     public Map<String, Long> all() {
         Map<String, Long> all = new LinkedHashMap<>();
         for (Name name : Name.values()) {

@@ -3,9 +3,8 @@ package io.clusterjar.sentinel.brain;
 import io.clusterjar.base.NodeLog;
 import java.util.List;
 
-/** Hears what a sentinel decides. */
+/** A listener for a sentinel's events and decisions. */
 public interface SentinelTrace {
-    /** Hears nothing. */
     SentinelTrace NONE = new SentinelTrace() {};
 
     /** Returns the log for lines that are not Sentinel events. */
@@ -13,29 +12,29 @@ public interface SentinelTrace {
         return new NodeLog() {};
     }
 
-    /** Clients are told {@code type}: {@code message}. */
+    /** Called for an event that is published on the channel {@code type}. */
     default void onSentinelEvent(String type, String message) {}
 
-    /** The same, where operators want to know of it: then scripts are told as well. */
+    /** Called for a warning event, which also runs the notification script. */
     default void onSentinelWarning(String type, String message) {
         onSentinelEvent(type, message);
     }
 
-    /** It could not write down what it knows: if it dies now, it forgets that. */
+    /** Called when the configuration could not be saved. A crash would now lose state. */
     default void onNotSaved(String logLine) {}
 
-    /** It runs a script, or would: its path and arguments. */
+    /** Called with the path and arguments of a script, even if the environment does not execute scripts. */
     default void onScript(List<String> words) {}
 
-    /** It voted for {@code leader} to fail {@code master} over, and wrote it down. */
+    /** Called after a vote for {@code leader} has been saved. */
     default void onLeaderVote(String master, String leader, long epoch) {}
 
-    /** It leads the failover of {@code master}; {@code forced} when an operator wants it, and nobody was asked. */
+    /** Called when this sentinel becomes the failover leader; {@code forced} is true if it was not elected. */
     default void onLeader(String master, long epoch, boolean forced) {}
 
-    /** The replica at {@code address} that it chose is a master now. */
+    /** Called when the selected replica reports the master role. */
     default void onPromoted(String master, String address, long epoch) {}
 
-    /** It takes {@code address} for the master from now on, with the configuration of {@code epoch}. */
+    /** Called when this sentinel switches to a new master address. */
     default void onMasterSwitched(String master, String address, long epoch) {}
 }

@@ -4,26 +4,22 @@ import io.clusterjar.protocol.RespValue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A sentinel's connection to another server, or one that is being made: what is sent waits until it is. */
+/** A sentinel's connection to another server. Commands are queued until it is established. */
 public interface Wire {
-    /**
-     * Sends a command.
-     *
-     * @param onReply hears its reply; nothing when the connection ends before
-     */
+    /** Sends a command. {@code onReply} is not called if the connection closes first. */
     void send(Consumer<RespValue> onReply, String... words);
 
     /**
-     * Sends {@code SUBSCRIBE}, whatever it is called there; nothing can be sent behind it.
+     * Sends {@code SUBSCRIBE}, possibly renamed. No command may follow it.
      *
-     * @param onMessage hears that it is done, and every message that comes
+     * @param onMessage receives the confirmation and every message
      */
     void listen(Consumer<RespValue> onMessage, String... words);
 
-    /** The address of this side, or null while there is none. */
+    /** Returns the local address, or null if not connected. */
     @Nullable
     String localHost();
 
-    /** Ends it; nothing is heard of it any more. */
+    /** Closes the connection. No further callbacks occur. */
     void close();
 }

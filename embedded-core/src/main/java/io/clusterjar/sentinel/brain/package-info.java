@@ -1,6 +1,7 @@
 /**
- * What a sentinel knows, believes and decides: who is down, who leads a failover, how that goes on. Pure: time and chance
- * come in, and all that it does to the world goes through {@link io.clusterjar.sentinel.brain.SentinelActions}.
+ * Sentinel's failure detection, leader election and failover. The entry point is
+ * {@link io.clusterjar.sentinel.brain.SentinelBrain}. Must not perform I/O: time and randomness are injected, and all
+ * effects go through {@link io.clusterjar.sentinel.brain.SentinelActions}.
  */
 @NullMarked
 package io.clusterjar.sentinel.brain;
