@@ -1,12 +1,9 @@
 package io.clusterjar.base;
 
 /**
- * The digits of a double as Redis finds them, by Grisu2 of Florian Loitsch ("Printing Floating-Point Numbers Quickly
- * and Accurately with Integers"): few that read back as the same value, mostly the fewest. In one case of a thousand there
- * are fewer, and who wants to say the same as Redis has to miss them as well.
- *
- * @param digits a whole number
- * @param scale times which power of ten it is the value
+ * The decimal form of a double, {@code digits * 10^scale}, computed with Grisu2 (Florian Loitsch, "Printing
+ * Floating-Point Numbers Quickly and Accurately with Integers"). The result always round-trips. In about one case in a
+ * thousand it is not the shortest form, but it matches the output of Redis, which uses the same algorithm.
  */
 record DoubleDigits(long digits, int scale) {
     private static final int FRACTION_BITS = 52;
@@ -19,7 +16,7 @@ record DoubleDigits(long digits, int scale) {
     private static final int MAX_EXPONENT = -32;
     private static final double LOG_10_OF_2 = 0.30102999566398114;
 
-    /** Powers of ten from {@value #FIRST_POWER} on, each {@value #POWER_STEP} greater: their first 64 bits. */
+    /** The top 64 bits of the powers of ten, from exponent {@value #FIRST_POWER} in steps of {@value #POWER_STEP}. */
     private static final long[] POWERS = {
         0xfa8fd5a0081c0288L, 0xbaaee17fa23ebf76L, 0x8b16fb203055ac76L, 0xcf42894a5dce35eaL, 0x9a6bb0aa55653b2dL,
         0xe61acf033d1a45dfL, 0xab70fe17c79ac6caL, 0xff77b1fcbebcdc4fL, 0xbe5691ef416bd60cL, 0x8dd01fad907ffc3cL,
@@ -41,7 +38,7 @@ record DoubleDigits(long digits, int scale) {
         0xeb96bf6ebadf77d9L, 0xaf87023b9bf0ee6bL
     };
 
-    /** The digits of a positive, finite value. */
+    /** Converts a positive, finite value. */
     static DoubleDigits of(double value) {
         long bits = Double.doubleToRawLongBits(value);
         int exponent = (int) (bits >>> FRACTION_BITS);
@@ -52,7 +49,7 @@ record DoubleDigits(long digits, int scale) {
             fraction |= HIDDEN_BIT;
             exponent -= BIAS;
         }
-        // What lies between the neighbours' halves reads back as the value; all three have their first bit at the top.
+        // Any number between the midpoints to the adjacent doubles round-trips. Normalise the value and both bounds.
         int shift = Long.numberOfLeadingZeros(fraction);
         int top = exponent - shift;
         long above = (fraction << 1) + 1 << shift - 1;
@@ -76,12 +73,12 @@ record DoubleDigits(long digits, int scale) {
                 -(FIRST_POWER + index * POWER_STEP));
     }
 
-    /** The binary exponent that belongs to the first 64 bits of a power. */
+    /** Returns the binary exponent of an entry in {@code POWERS}. */
     private static int exponentOf(int index) {
-        return ((FIRST_POWER + index * POWER_STEP) * 217706 >> 16) - (Long.SIZE - 1); // 217706 / 2^16 is log2 of 10
+        return ((FIRST_POWER + index * POWER_STEP) * 217706 >> 16) - (Long.SIZE - 1); // 217706 / 2^16 is log2(10)
     }
 
-    /** The upper half of a product, rounded. */
+    /** Returns the rounded upper 64 bits of the product. */
     private static long product(long a, long b) {
         long mask = 0xffffffffL;
         long middle = (a >>> 32) * (b & mask);
@@ -90,7 +87,7 @@ record DoubleDigits(long digits, int scale) {
         return (a >>> 32) * (b >>> 32) + (middle >>> 32) + (other >>> 32) + (rest >>> 32);
     }
 
-    /** Digits of {@code above} until what is left of it is no more than lies between the bounds. */
+    /** Generates digits of the upper bound until the remainder is within the interval between the bounds. */
     private static DoubleDigits generate(long value, long above, long below, int point, int scale) {
         long distance = above - value;
         long room = above - below;
@@ -121,7 +118,7 @@ record DoubleDigits(long digits, int scale) {
         }
     }
 
-    /** Takes from the last digit as long as that leads nearer to the value. */
+    /** Decrements the last digit while that brings the result closer to the exact value. */
     private static long nearest(long digits, long room, long remainder, long unit, long distance) {
         long nearest = digits;
         long at = remainder;

@@ -3,7 +3,7 @@ package io.clusterjar.base;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
-/** Doubles from and to text: {@code strtod} one way, few digits in Redis' layout the other. */
+/** Parses doubles like {@code strtod} and formats them like Redis. */
 final class DoubleText {
     private static final int MAX_LENGTH = 5 * 1024;
 
@@ -38,12 +38,12 @@ final class DoubleText {
             value = Double.parseDouble(body);
         }
         if (Double.isInfinite(value) || (value == 0 && nonZero)) {
-            throw NotANumber.INSTANCE; // strtod's ERANGE
+            throw NotANumber.INSTANCE; // ERANGE in strtod
         }
         return value;
     }
 
-    /** Checks {@code digits[.digits][e[sign]digits]}; whether any digit is not zero. */
+    /** Validates {@code digits[.digits][e[sign]digits]}. Returns true if the mantissa is not zero. */
     static boolean checkDecimal(String body) {
         return check(body, 0, 10, 'e');
     }
@@ -95,7 +95,7 @@ final class DoubleText {
         }
     }
 
-    /** As C prints it with {@code %.17g}. */
+    /** Formats like {@code %.17g} in C. */
     static String general(double value) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             return format(value);
@@ -124,7 +124,7 @@ final class DoubleText {
         return value < 0 ? "-" + text : text;
     }
 
-    /** {@code digits} times ten to the power of {@code scale}, plain or with exponent by the rules of Redis' fpconv. */
+    /** Formats {@code digits * 10^scale} in plain or exponent notation, by the rules of Redis' fpconv. */
     private static String layOut(String digits, int scale) {
         int exponent = scale + digits.length() - 1;
         if (scale >= 0 && Math.abs(exponent) < digits.length() + 7) {

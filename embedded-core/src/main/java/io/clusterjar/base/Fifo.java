@@ -4,29 +4,28 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * First in, first out, on one thread. An {@link java.util.ArrayDeque} adds before it makes room, and takes itself for
- * empty when there is no memory for that: all that was queued is lost. This makes room first, so an addition that fails
- * changes nothing, and whoever wanted it hears the error.
+ * A FIFO queue that survives a failed allocation. Not thread-safe.
+ *
+ * <p>{@link java.util.ArrayDeque} grows after inserting, so an {@link OutOfMemoryError} makes it appear empty and loses
+ * its elements. This queue grows first, so a failed insertion changes nothing.
  */
 public class Fifo<T> {
-    /** A power of two, as all sizes: a place is found by masking. */
+    /** Capacities are powers of two, so that indexes can be masked. */
     private static final int FIRST_ROOM = 16;
 
     private @Nullable Object[] items = new Object[FIRST_ROOM];
     private int first;
     private int size;
 
-    /** Whether there is nothing in it. */
     public final boolean isEmpty() {
         return size == 0;
     }
 
-    /** How many are in it. */
     public final int size() {
         return size;
     }
 
-    /** Adds it at the end; when there is no memory for it, this throws, and all is as it was. */
+    /** Appends an element. The queue is unchanged if this throws {@link OutOfMemoryError}. */
     public final void add(T item) {
         if (size == items.length) {
             grow();
@@ -48,13 +47,13 @@ public class Fifo<T> {
         first = 0;
     }
 
-    /** Room for so many; tests have none. */
+    /** Allocates the backing array. Tests override this to simulate memory exhaustion. */
     protected @Nullable Object[] room(int count) {
         return new Object[count];
     }
 
-    /** The one that is {@code index} behind the first. */
-    @SuppressWarnings("unchecked") // only add() puts something here
+    /** Returns the element at {@code index}, counted from the head. */
+    @SuppressWarnings("unchecked") // only add() stores elements
     public final T get(int index) {
         if (index < 0 || index >= size) {
             throw new NoSuchElementException("index=" + index + " is out of range for size=" + size);
@@ -62,17 +61,16 @@ public class Fifo<T> {
         return (T) items[place(index)];
     }
 
-    /** The first, which stays; null when there is none. */
+    /** Returns the head without removing it, or null if the queue is empty. */
     public final @Nullable T peek() {
         return size == 0 ? null : get(0);
     }
 
-    /** Takes the first; null when there is none. */
+    /** Removes and returns the head, or returns null if the queue is empty. */
     public final @Nullable T poll() {
         return size == 0 ? null : remove();
     }
 
-    /** Takes the first. */
     public final T remove() {
         T item = get(0);
         items[first] = null;
@@ -81,7 +79,6 @@ public class Fifo<T> {
         return item;
     }
 
-    /** Takes the last. */
     public final T removeLast() {
         T item = get(size - 1);
         size--;
@@ -89,7 +86,7 @@ public class Fifo<T> {
         return item;
     }
 
-    /** Takes all. Needs no memory. */
+    /** Removes all elements without allocating. */
     public final void clear() {
         while (size > 0) {
             removeLast();

@@ -1,14 +1,14 @@
 package io.clusterjar.base;
 
 /**
- * Patterns as {@code KEYS}, {@code SCAN MATCH} and {@code PSUBSCRIBE} know them: {@code *}, {@code ?}, {@code [a-c]},
- * {@code [^a]}, and {@code \} before a byte that means itself.
+ * Glob-style patterns as in {@code KEYS}, {@code SCAN MATCH} and {@code PSUBSCRIBE} ({@code stringmatchlen}):
+ * {@code *}, {@code ?}, {@code [a-c]}, {@code [^a]} and the {@code \} escape.
  *
- * <p>As in Redis, a pattern of many stars cannot make it run for ever: when what follows a star cannot be found in the
- * rest of the text, no earlier star is tried again. And nothing but an empty pattern matches an empty text.
+ * <p>As in Redis, matching backtracks to the latest star only, so many stars cannot cause exponential run time. Only
+ * the empty pattern matches the empty string.
  */
 public final class Glob {
-    /** With more stars before the last, Redis finds nothing. */
+    /** Redis' nesting limit. A pattern with more stars, not counting trailing ones, never matches. */
     private static final int MAX_STARS = 1000;
 
     private static final int NONE = -1;
@@ -27,17 +27,15 @@ public final class Glob {
         this.ignoreCase = ignoreCase;
     }
 
-    /** Whether all of {@code text} matches {@code pattern}. */
     public static boolean matches(byte[] pattern, byte[] text) {
         return matches(pattern, 0, pattern.length, text, 0, text.length, false);
     }
 
-    /** Whether all of {@code text} matches {@code pattern}; ASCII letters of either case are the same if asked for. */
+    /** Matches the entire text. {@code ignoreCase} applies to ASCII letters only. */
     public static boolean matches(byte[] pattern, byte[] text, boolean ignoreCase) {
         return matches(pattern, 0, pattern.length, text, 0, text.length, ignoreCase);
     }
 
-    /** Whether a part of {@code text} matches the pattern that is a part of {@code pattern}. */
     public static boolean matches(
             byte[] pattern,
             int patternOffset,
@@ -47,13 +45,13 @@ public final class Glob {
             int textLength,
             boolean ignoreCase) {
         if (patternLength == 1 && pattern[patternOffset] == '*') {
-            return textLength > 0; // a star matches anything but nothing at all
+            return textLength > 0; // a star does not match the empty string
         }
         return new Glob(pattern, patternOffset + patternLength, text, textOffset + textLength, ignoreCase)
                 .match(patternOffset, textOffset);
     }
 
-    /** Whether the pattern holds no special byte, so that it matches just itself. */
+    /** Returns true if the pattern contains no special character. */
     public static boolean isLiteral(byte[] pattern) {
         for (byte b : pattern) {
             if (b == '*' || b == '?' || b == '[' || b == '\\') {
@@ -63,7 +61,7 @@ public final class Glob {
         return true;
     }
 
-    /** What follows a star is looked for from ever later in the text, without a stack of the thread for stars in a row. */
+    /** Matches without recursion. On a mismatch, retries the part after the latest star one byte later in the text. */
     private boolean match(int patternAt, int textAt) {
         if (textAt == textEnd) {
             return patternAt == patternEnd;
@@ -107,7 +105,7 @@ public final class Glob {
         return p;
     }
 
-    /** Where the pattern goes on behind what stands for one byte, if that is {@code b}; else {@link #NONE}. */
+    /** Matches one pattern element against {@code b}. Returns the index of the next element, or {@link #NONE}. */
     private int matchOne(int patternAt, byte b) {
         int p = patternAt;
         if (pattern[p] == '?') {
@@ -123,7 +121,7 @@ public final class Glob {
         return fold(pattern[p]) == fold(b) ? p + 1 : NONE;
     }
 
-    /** The index of the class' last byte when {@code b} is in it; {@link #NONE} when it is not. */
+    /** Returns the last index of the character class if it matches {@code b}, or {@link #NONE}. */
     private int matchClass(int classAt, byte b) {
         int p = classAt;
         boolean not = p < patternEnd && pattern[p] == '^';

@@ -4,8 +4,8 @@ import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JVM's logger of a class, asked for with the first message: to set up logging takes longer than to start a
- * cluster, and a healthy one has nothing to say.
+ * A logger that is looked up on first use. Initialising logging takes longer than starting a cluster, and a healthy
+ * cluster logs nothing.
  */
 public final class LazyLogger implements System.Logger {
     private final String name;
@@ -15,12 +15,10 @@ public final class LazyLogger implements System.Logger {
         this.name = name;
     }
 
-    /** The logger with the name of {@code owner}. */
     public static System.Logger of(Class<?> owner) {
         return of(owner.getName());
     }
 
-    /** The logger of that name. */
     public static System.Logger of(String name) {
         return new LazyLogger(name);
     }

@@ -1,10 +1,10 @@
 package io.clusterjar.base;
 
-/** Tells literal IP addresses from names. */
+/** Distinguishes IP address literals from host names. */
 public final class LiteralAddress {
     private LiteralAddress() {}
 
-    /** Whether {@code text} is an address of IPv4 or IPv6 as {@code inet_pton} takes it. */
+    /** Returns true if {@code inet_pton} would accept the text as an IPv4 or IPv6 address. */
     public static boolean isLiteral(String text) {
         return text.indexOf(':') >= 0 ? isVersion6(text) : isVersion4(text);
     }

@@ -4,20 +4,20 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 
 /**
- * A number of C's {@code long double} on x86: 64 bits of mantissa. {@code INCRBYFLOAT} and {@code HINCRBYFLOAT} reckon
- * in it, and their results show it.
+ * An x86 {@code long double} with a 64-bit mantissa. {@code INCRBYFLOAT} and {@code HINCRBYFLOAT} compute with this
+ * precision, which is visible in their results.
  */
 public final class LongDouble {
-    /** What is longer is no number, whatever it shows. */
+    /** Longer input is rejected. */
     public static final int MAX_LENGTH = 5 * 1024;
 
     private static final int MANTISSA_BITS = 64;
     private static final int MAX_EXPONENT = 16383;
-    /** That of the least number but zero. */
+    /** Exponent of the smallest subnormal number. */
     private static final int MIN_EXPONENT = -16445;
 
     private static final int FRACTION_DIGITS = 17;
-    /** Decimal exponents beyond this are out of range whatever the digits are. */
+    /** Larger decimal exponents are out of range for any mantissa. */
     private static final int MAX_DECIMAL_EXPONENT = 20_000;
 
     private static final BigInteger FRACTION_UNITS = BigInteger.TEN.pow(FRACTION_DIGITS);
@@ -25,7 +25,7 @@ public final class LongDouble {
     private static final LongDouble ZERO = new LongDouble(BigInteger.ZERO, 0, false);
     private static final LongDouble INFINITE = new LongDouble(BigInteger.ZERO, 0, true);
 
-    // mantissa * 2^exponent: in decimal the great ones and the tiny ones have thousands of digits
+    // The value is mantissa * 2^exponent. In decimal, extreme values would have thousands of digits.
     private final BigInteger mantissa;
     private final int exponent;
     private final boolean infinite;
@@ -36,7 +36,11 @@ public final class LongDouble {
         this.infinite = infinite;
     }
 
-    /** Reads what {@code strtold} takes, without leading blanks; {@link NotANumber} for anything else, NaN included. */
+    /**
+     * Parses like {@code strtold}, but rejects leading white space and NaN.
+     *
+     * @throws NotANumber if the input is invalid
+     */
     public static LongDouble parse(byte[] bytes, int offset, int length) {
         if (length == 0 || length > MAX_LENGTH) {
             throw NotANumber.INSTANCE;
@@ -48,7 +52,7 @@ public final class LongDouble {
             return INFINITE;
         }
         if (body.startsWith("0x") || body.startsWith("0X")) {
-            // more than 53 bits in hexadecimal are not worth a reader of their own
+            // Hexadecimal input is limited to the 53 bits of a double; more would need a separate parser.
             return round(new BigDecimal(DoubleText.parse(bytes, offset, length)));
         }
         boolean nonZero = DoubleText.checkDecimal(body);
@@ -58,7 +62,7 @@ public final class LongDouble {
         BigDecimal value;
         try {
             value = new BigDecimal(body);
-        } catch (NumberFormatException e) { // an exponent beyond 32 bits
+        } catch (NumberFormatException e) { // the exponent exceeds 32 bits
             throw NotANumber.INSTANCE;
         }
         if (Math.abs((long) value.precision() - value.scale()) > MAX_DECIMAL_EXPONENT) {
@@ -71,7 +75,7 @@ public final class LongDouble {
         return rounded;
     }
 
-    /** The sum, rounded to 64 bits of mantissa; not finite when either is not or the sum is too great. */
+    /** Returns the rounded sum, which is infinite if an operand is infinite or the sum overflows. */
     public LongDouble plus(LongDouble other) {
         if (infinite || other.infinite) {
             return INFINITE;
@@ -82,14 +86,13 @@ public final class LongDouble {
         return sum.overflows() ? INFINITE : sum;
     }
 
-    /** Whether it is a number and not an infinity. */
     public boolean isFinite() {
         return !infinite;
     }
 
     /**
-     * The nearest double: an infinity for what is too great for one, and for an infinity of either sign the positive
-     * one.
+     * Returns the nearest double, or an infinity on overflow. An infinite value has no sign and converts to positive
+     * infinity.
      */
     public double toDouble() {
         int size = mantissa.bitLength() + exponent;
@@ -104,7 +107,7 @@ public final class LongDouble {
         return value.doubleValue();
     }
 
-    /** As {@code %.17Lf} prints it, without zeros at the end of its fraction. */
+    /** Formats like {@code %.17Lf}, without trailing zeros in the fraction. */
     @Override
     public String toString() {
         if (infinite) {
@@ -125,12 +128,12 @@ public final class LongDouble {
         return mantissa.bitLength() + exponent > MAX_EXPONENT + 1;
     }
 
-    /** Whether zero is the nearest that a {@code long double} can be. */
+    /** Returns true if the value rounds to zero as a {@code long double}. */
     private boolean underflows() {
         return mantissa.bitLength() + exponent < MIN_EXPONENT;
     }
 
-    /** The nearest number of 64 bits of mantissa, the even one of two. */
+    /** Rounds to a 64-bit mantissa, ties to even. */
     private static LongDouble round(BigDecimal exact) {
         BigInteger digits = exact.unscaledValue();
         int scale = exact.scale();
@@ -139,13 +142,13 @@ public final class LongDouble {
                 : round(digits, BigInteger.TEN.pow(scale), 0);
     }
 
-    /** The number nearest to {@code numerator / denominator * 2^exponent}. */
+    /** Rounds {@code numerator / denominator * 2^exponent}. */
     private static LongDouble round(BigInteger numerator, BigInteger denominator, int exponent) {
         if (numerator.signum() == 0) {
             return ZERO;
         }
         BigInteger size = numerator.abs();
-        int bits = size.bitLength() - denominator.bitLength(); // of the quotient, or one less
+        int bits = size.bitLength() - denominator.bitLength(); // bit length of the quotient, or one less
         if (!isLess(size, denominator, bits)) {
             bits++;
         }
@@ -155,14 +158,13 @@ public final class LongDouble {
         return new LongDouble(numerator.signum() < 0 ? mantissa.negate() : mantissa, exponent + shift, false);
     }
 
-    /** Whether {@code size < denominator * 2^shift}. */
     private static boolean isLess(BigInteger size, BigInteger denominator, int shift) {
         return shift >= 0
                 ? size.compareTo(denominator.shiftLeft(shift)) < 0
                 : size.shiftLeft(-shift).compareTo(denominator) < 0;
     }
 
-    /** The integer nearest to a positive quotient, the even one of two. */
+    /** Divides positive numbers and rounds to the nearest integer, ties to even. */
     private static BigInteger nearest(BigInteger numerator, BigInteger denominator) {
         BigInteger[] parts = numerator.divideAndRemainder(denominator);
         int half = parts[1].shiftLeft(1).compareTo(denominator);

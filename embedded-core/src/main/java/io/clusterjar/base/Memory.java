@@ -1,15 +1,15 @@
 package io.clusterjar.base;
 
 /**
- * The memory that a node lives in, as far as it may ask: node code asks no JVM. What a request claims is asked for here
- * before it is allocated, so that no request takes what the node itself, the other nodes and the application need. Used
- * on the node's own thread.
+ * The memory port, through which node code queries the heap instead of calling the JVM. Sizes that a request controls
+ * are checked here before allocation, so that one request cannot exhaust the heap that the nodes and the application
+ * share. Used on the node's thread.
  */
 public interface Memory {
-    /** What is smaller is not asked for piece by piece. */
+    /** Smaller allocations are not checked individually. */
     int SMALL_BYTES = 64 * 1024;
 
-    /** Enough for everybody. */
+    /** Permits every allocation. */
     Memory PLENTY = new Memory() {
         @Override
         public boolean lends(long bytes) {
@@ -22,36 +22,33 @@ public interface Memory {
         }
     };
 
-    /** Whether {@code bytes} more may be allocated for what is on its way: requests, replies. */
+    /** Returns true if {@code bytes} may be allocated for transient data, such as requests and replies. */
     boolean lends(long bytes);
 
     /**
-     * Whether {@code bytes} more may be allocated for what stays: keys, values, files in memory. Refused sooner, so
-     * that a full node can still be read.
+     * Returns true if {@code bytes} may be allocated for long-lived data: keys, values and in-memory files. This limit
+     * is lower than the transient one, so that a full node can still serve reads.
      */
     boolean keeps(long bytes);
 
-    /**
-     * Has memory allocated where no node waits for it, by {@code allocation}: once and soon, or never. When there is none,
-     * nothing happens: whoever needs it then asks himself.
-     */
+    /** Runs an allocation in the background, at most once. Failure is ignored; the node then allocates on demand. */
     default void ahead(Runnable allocation) {}
 
     /**
-     * Does two things that take long because they fill much memory: at the same time, if another thread is free for {@code other}.
-     * Returns when both are done; what one of them throws comes out then.
+     * Runs two memory-intensive tasks, in parallel if a thread is available for the second. Waits for both, then
+     * rethrows any failure.
      */
     default void fill(Runnable mine, Runnable other) {
         mine.run();
         other.run();
     }
 
-    /** Much was let go: what was refused before may be had now. */
+    /** Signals that much memory was freed, so rejected allocations may now succeed. */
     default void released() {}
 
     /**
-     * There was none in the midst of something: stands still until there is, but no longer than a second, so that
-     * tidying up does not fail for the same reason.
+     * Blocks for up to a second after an allocation failure until memory is available, so that clean-up does not fail
+     * too.
      */
     default void await() {}
 }

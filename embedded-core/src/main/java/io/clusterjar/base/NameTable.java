@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Finds things by name, in any case, without making a string: open addressing over the names' bytes. */
+/** A case-insensitive, open-addressing hash table that looks up names by their bytes, without creating strings. */
 public final class NameTable<T> {
     private static final int FEW_SLOTS = 32;
 
@@ -12,19 +12,18 @@ public final class NameTable<T> {
     private @Nullable Object[] slots;
     private int size;
 
-    /** An empty one for few things; it grows with them. */
     public NameTable() {
         this(FEW_SLOTS);
     }
 
-    /** An empty one that has room for half of {@code slots}, a power of two, before it grows. */
+    /** Creates a table with {@code slots} slots, a power of two. It grows when half full. */
     public NameTable(int slots) {
         this.names = new byte[slots][];
         this.slots = new Object[slots];
     }
 
-    /** What has that name; null when nothing has. */
-    @SuppressWarnings("unchecked") // only put() puts something here
+    /** Returns the value for a name, or null. */
+    @SuppressWarnings("unchecked") // only put() stores values
     public @Nullable T find(byte[] buffer, int offset, int length) {
         int mask = slots.length - 1;
         for (int at = hash(buffer, offset, length) & mask; ; at = (at + 1) & mask) {
@@ -35,16 +34,15 @@ public final class NameTable<T> {
         }
     }
 
-    /** {@link #find(byte[], int, int)} by a name of one byte a char. */
     public @Nullable T find(String name) {
         byte[] bytes = name.getBytes(StandardCharsets.ISO_8859_1);
         return find(bytes, 0, bytes.length);
     }
 
     /**
-     * Gives something a name, in small letters.
+     * Adds a value under a lower-case name.
      *
-     * @throws IllegalArgumentException when something has it
+     * @throws IllegalArgumentException if the name is already present
      */
     public void put(String name, T thing) {
         if (size * 2 >= slots.length) {

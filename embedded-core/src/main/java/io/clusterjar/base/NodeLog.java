@@ -5,9 +5,8 @@ package io.clusterjar.base;
  * writes them at Redis' levels. An embedded node prints only {@link Severity#WARNING}, so that tests stay quiet.
  */
 public interface NodeLog {
-    /** How important a line is. */
     enum Severity {
-        /** A notice in Redis that every healthy run produces. Embedded nodes drop it, to avoid initializing logging. */
+        /** A notice in Redis that every healthy run produces. Embedded nodes drop it, to avoid initialising logging. */
         PROGRESS,
         /** A notice in Redis. Embedded nodes log it at DEBUG. */
         NOTICE,
@@ -29,22 +28,18 @@ public interface NodeLog {
         return "";
     }
 
-    /** Writes a line with {@link Severity#PROGRESS}. */
     default void progress(String text) {
         log(Severity.PROGRESS, text);
     }
 
-    /** Writes a line with {@link Severity#NOTICE}. */
     default void notice(String text) {
         log(Severity.NOTICE, text);
     }
 
-    /** Writes a line with {@link Severity#FAULT}. */
     default void fault(String text) {
         log(Severity.FAULT, text);
     }
 
-    /** Writes a line with {@link Severity#WARNING}. */
     default void warning(String text) {
         log(Severity.WARNING, text);
     }

@@ -1,9 +1,10 @@
 package io.clusterjar.base;
 
-/** A word is no number of the form that was asked for. Costs no stack trace. */
+/**
+ * Thrown when input is not a number in the expected format. A singleton without a stack trace, so it is cheap to throw.
+ */
 public final class NotANumber extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    /** The only one. */
     public static final NotANumber INSTANCE = new NotANumber();
 
     private NotANumber() {

@@ -1,14 +1,14 @@
 package io.clusterjar.base;
 
-/** Numbers as Redis reads and prints them. */
+/** Parses and formats numbers like Redis. */
 public final class Numbers {
-    /** Sign, fifteen digits and a point. */
+    /** Length limit of the fast path, which keeps the digits of a fraction exact in a double. */
     private static final int PLAIN_MAX_LENGTH = 16;
 
     private static final double[] POWERS_OF_TEN = {
         1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
     };
-    /** Whole numbers up to this are shown with all their digits, greater ones by their shortest. */
+    /** Integral values up to this magnitude are printed in full, larger ones in their shortest form. */
     private static final double MAX_WHOLE = 1L << 62;
 
     private static final byte[] MAX_DIGITS = Bytes.latin1("9223372036854775807");
@@ -16,7 +16,11 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /** A signed 64-bit integer in its one canonical form; throws {@link NotANumber} for anything else. */
+    /**
+     * Parses a signed 64-bit integer in canonical form, like {@code string2ll}.
+     *
+     * @throws NotANumber for any other input
+     */
     public static long parseLong(byte[] bytes, int offset, int length) {
         if (length == 0 || length > 20) {
             throw NotANumber.INSTANCE;
@@ -34,7 +38,7 @@ public final class Numbers {
         if (first < '1' || first > '9') {
             throw NotANumber.INSTANCE;
         }
-        long value = 0; // kept negative, for the range is larger there
+        long value = 0; // accumulated as a negative number, which has the larger range
         for (; at < end; at++) {
             int digit = bytes[at] - '0';
             if (digit < 0 || digit > 9 || value < Long.MIN_VALUE / 10) {
@@ -52,7 +56,7 @@ public final class Numbers {
         return negative ? value : -value;
     }
 
-    /** Whether the bytes are a signed 64-bit integer in its one canonical form, so that {@link #parseLong} gives it. */
+    /** Returns true if {@link #parseLong} would succeed. */
     public static boolean isLong(byte[] bytes, int offset, int length) {
         int at = offset;
         int end = offset + length;
@@ -79,9 +83,9 @@ public final class Numbers {
     }
 
     /**
-     * A double as Redis reads it: what {@code strtod} takes, without leading blanks and without anything after it;
-     * hexadecimal digits and {@code inf} of any case included. Throws {@link NotANumber} for anything else, NaN and
-     * what is too great for a double included.
+     * Parses like {@code strtod}, including hexadecimal and {@code inf} in any case.
+     *
+     * @throws NotANumber for leading white space, trailing characters, NaN or a value out of range
      */
     public static double parseDouble(byte[] bytes, int offset, int length) {
         double plain = length > PLAIN_MAX_LENGTH ? Double.NaN : parsePlain(bytes, offset, length);
@@ -89,8 +93,8 @@ public final class Numbers {
     }
 
     /**
-     * A double of so few digits, without exponent, that they and the power of ten below them are doubles themselves, so
-     * that their quotient is the nearest double; NaN for any other text.
+     * Parses a short decimal without an exponent, or returns NaN for other input. The digits and the power of ten are
+     * both exact doubles, so their quotient is correctly rounded.
      */
     private static double parsePlain(byte[] bytes, int offset, int length) {
         int end = offset + length;
@@ -115,7 +119,7 @@ public final class Numbers {
         return first > offset ? -value : value;
     }
 
-    /** As Redis 7.2 shows a number: a whole one with all its digits, others as {@link #shortestDouble} has them. */
+    /** Formats like Redis 7.2: integral values in full, others like {@link #shortestDouble}. */
     public static String formatDouble(double value) {
         if (value >= -MAX_WHOLE && value <= MAX_WHOLE) {
             long integer = (long) value;
@@ -126,12 +130,12 @@ public final class Numbers {
         return DoubleText.format(value);
     }
 
-    /** With 17 digits, as C prints it with {@code %.17g}. */
+    /** Formats like {@code %.17g} in C. */
     public static String longDouble(double value) {
         return DoubleText.general(value);
     }
 
-    /** With few digits that read back as {@code value}, by Redis' own algorithm: mostly the fewest. */
+    /** Formats with Redis' algorithm, which round-trips and almost always yields the fewest digits. */
     public static String shortestDouble(double value) {
         return value == 0 ? formatDouble(value) : DoubleText.format(value);
     }

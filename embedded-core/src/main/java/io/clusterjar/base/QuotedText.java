@@ -1,22 +1,20 @@
 package io.clusterjar.base;
 
-/** Bytes in quotation marks, in which Redis shows those that cannot be printed by escapes. */
+/** Quotes bytes and escapes non-printable ones, like {@code sdscatrepr}. */
 public final class QuotedText {
     private QuotedText() {}
 
-    /** Those of {@code text} in UTF-8. */
+    /** Quotes the UTF-8 bytes of {@code text}. */
     public static String of(String text) {
         return of(Bytes.utf8(text));
     }
 
-    /** All of {@code bytes}. */
     public static String of(byte[] bytes) {
         StringBuilder quoted = new StringBuilder();
         append(quoted, bytes, 0, bytes.length);
         return quoted.toString();
     }
 
-    /** Appends a part of {@code buffer}. */
     public static void append(StringBuilder text, byte[] buffer, int offset, int length) {
         text.append('"');
         for (int at = offset; at < offset + length; at++) {

@@ -1,8 +1,8 @@
 package io.clusterjar.base;
 
-/** The version of Redis that a node is like, as {@code INFO} and snapshots name it. */
+/** The Redis version that a node reports in {@code INFO} and RDB files. */
 public final class RedisVersion {
-    /** As text, with the patch whose answers ours are compared with. */
+    /** The release against which replies are compared. */
     public static final String TEXT = "7.2.8";
 
     private RedisVersion() {}

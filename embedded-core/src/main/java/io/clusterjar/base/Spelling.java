@@ -2,14 +2,14 @@ package io.clusterjar.base;
 
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what somebody meant who has written a name wrongly. */
+/** Suggests corrections for misspelt names. */
 public final class Spelling {
     private Spelling() {}
 
-    /** The one of {@code names} that {@code wrong} is most likely a slip of; null when none is near. */
+    /** Returns the name that is closest to the input, or null if none is close enough. */
     public static @Nullable String nearest(String wrong, Iterable<String> names) {
         String best = null;
-        int bestDistance = (wrong.length() + 1) / 2; // half of it must be right
+        int bestDistance = (wrong.length() + 1) / 2; // more than half of the input must match
         for (String name : names) {
             int distance = distance(wrong, name);
             if (distance < bestDistance) {
@@ -20,7 +20,7 @@ public final class Spelling {
         return best;
     }
 
-    /** Least number of letters to add, drop or replace on the way from {@code a} to {@code b}. */
+    /** Returns the Levenshtein distance. */
     private static int distance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j < row.length; j++) {

@@ -2,24 +2,24 @@ package io.clusterjar.base;
 
 import org.jspecify.annotations.Nullable;
 
-/** Steps to an end, of which none that fails keeps the others from being taken. Used by one thread. */
+/** Runs clean-up steps so that a failure in one does not skip the others. Not thread-safe. */
 public final class Steps {
     private @Nullable Throwable failure;
 
-    /** Takes a step, whatever became of those before. */
+    /** Runs a step and records any failure. */
     public void take(Runnable step) {
         try {
             step.run();
         } catch (RuntimeException | Error e) {
             if (failure == null) {
                 failure = e;
-            } else if (failure != e && !(e instanceof OutOfMemoryError)) { // nothing more can be noted then
+            } else if (failure != e && !(e instanceof OutOfMemoryError)) { // adding a suppressed exception needs memory
                 failure.addSuppressed(e);
             }
         }
     }
 
-    /** All are taken: throws what the first one threw that failed. */
+    /** Rethrows the first failure, if any. */
     public void end() {
         if (failure instanceof Error error) {
             throw error;

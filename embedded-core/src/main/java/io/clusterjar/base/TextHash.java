@@ -1,16 +1,13 @@
 package io.clusterjar.base;
 
-/** FNV-1a over characters: the same on every JVM. */
+/** The 64-bit FNV-1a hash of a string's chars, identical on every JVM. */
 public final class TextHash {
-    /** Where it begins. */
     public static final long OFFSET = 0xCBF29CE484222325L;
 
-    /** What it is multiplied by with each character. */
     public static final long PRIME = 0x100000001B3L;
 
     private TextHash() {}
 
-    /** The hash of a text. */
     public static long of(String text) {
         long hash = OFFSET;
         for (int i = 0; i < text.length(); i++) {
@@ -19,7 +16,7 @@ public final class TextHash {
         return hash;
     }
 
-    /** A hash as 16 digits. */
+    /** Formats a hash as 16 hexadecimal digits. */
     public static String hex(long hash) {
         return String.format(java.util.Locale.ROOT, "%016x", hash);
     }

@@ -3,27 +3,24 @@ package io.clusterjar.base;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Messages about what went wrong, which must not make it worse. */
+/** Logging for error paths. These methods never throw, so the caller's clean-up can continue. */
 public final class Warnings {
     private Warnings() {}
 
-    /**
-     * Logs what was thrown; when there is no memory for the message, it is left out, and whoever had to clean up can go
-     * on.
-     */
+    /** Logs a failure. Drops the message if there is no memory for it. */
     public static void log(Logger logger, Level level, String message, Throwable thrown) {
         log(logger, level, message, "", "", thrown);
     }
 
-    /** Logs {@code before + what + after} and what was thrown. The message is put together here, where it may fail. */
+    /** Logs a failure with a three-part message. Concatenates here, where an {@link OutOfMemoryError} is caught. */
     public static void log(Logger logger, Level level, String before, Object what, String after, Throwable thrown) {
         try {
             logger.log(level, before + what + after, thrown);
         } catch (OutOfMemoryError e) {
-            return; // the JVM may throw the same one again and again: nothing can be attached to it
+            return; // the JVM may reuse one instance, so it cannot be added as suppressed
         } catch (RuntimeException | Error e) {
             if (e != thrown) {
-                thrown.addSuppressed(e); // a log that fails is told to whoever hears of the first failure
+                thrown.addSuppressed(e); // report the logging failure with the original one
             }
         }
     }

@@ -1,5 +1,6 @@
 /**
- * Byte views, number formats, ids and limits that every room uses. Knows no other room.
+ * Utilities shared by all packages: {@link Bytes}, {@link Numbers}, {@link Glob} and {@link NodeLog}. Depends on no
+ * other package.
  */
 @NullMarked
 package io.clusterjar.base;

@@ -14,9 +14,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reply as Java knows it: {@code String} or {@code byte[]}, {@code Long}, {@code Double}, {@code Boolean},
- * {@code List}, {@code Map}, {@code Set} or null. What an error becomes is said by who asks: it is thrown when it is
- * the whole reply, and an element like any other within one, as in that of EXEC.
+ * Converts a reply to Java values: {@code String} or {@code byte[]}, {@code Long}, {@code Double}, {@code Boolean},
+ * {@code List}, {@code Map}, {@code Set} or null. The caller maps errors to exceptions. A top-level error is thrown; a
+ * nested one, as in the reply to {@code EXEC}, becomes an element.
  */
 public final class JavaReply {
     private final Function<String, ? extends RuntimeException> errors;
@@ -27,17 +27,17 @@ public final class JavaReply {
         this.text = text;
     }
 
-    /** The reply with its strings as text in UTF-8. */
+    /** Converts a reply, decoding bulk strings as UTF-8. */
     public static @Nullable Object of(RespValue reply, Function<String, ? extends RuntimeException> errors) {
         return new JavaReply(errors, true).top(reply);
     }
 
-    /** The reply with its strings as {@code byte[]}. */
+    /** Converts a reply, keeping bulk strings as {@code byte[]}. */
     public static @Nullable Object inBytes(RespValue reply, Function<String, ? extends RuntimeException> errors) {
         return new JavaReply(errors, false).top(reply);
     }
 
-    /** {@link #of} the one reply that these bytes are. */
+    /** Parses one complete reply and converts it like {@link #of}. */
     public static @Nullable Object decode(byte[] reply, Function<String, ? extends RuntimeException> errors) {
         RespReader reader = new RespReader();
         reader.feed(reply, 0, reply.length);

@@ -12,11 +12,11 @@ import io.clusterjar.protocol.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection to a node without a socket: what is sent is handled within the call, what the node writes is
- * kept until it is taken. Used while the node stands still, or on its thread.
+ * An in-process client connection. The node handles a request within {@link #send}, and replies are buffered until they
+ * are polled. Used on the node's thread or while the node is at a safepoint.
  */
 public final class LocalStream extends DirectStream {
-    /** What the network would call whoever is inside. */
+    /** The network endpoint name of in-process callers. */
     public static final String ENDPOINT = "client:in-jvm";
 
     private static final Address NOWHERE = new Address("127.0.0.1", 0);
@@ -27,7 +27,6 @@ public final class LocalStream extends DirectStream {
     private final boolean administrative;
     private boolean passesBy;
 
-    /** Connects to the node at {@code node}, which takes the stream through {@code acceptor}. */
     public LocalStream(Address node, Net.StreamAcceptor acceptor) {
         this(node, acceptor, false);
     }
@@ -44,7 +43,9 @@ public final class LocalStream extends DirectStream {
         return administrative;
     }
 
-    /** Hands a command to the node. Its reply can be taken after the node's turn, unless the node lets it wait. */
+    /**
+     * Passes a command to the node. Unless the command blocks, its reply is available after the node's iteration ends.
+     */
     public void send(byte[]... words) {
         try {
             request.array(words.length);
@@ -55,11 +56,11 @@ public final class LocalStream extends DirectStream {
                 handler.onData(this, request.buffer(), 0, request.length());
             }
         } finally {
-            request.truncate(0); // or what is left of it would begin the next
+            request.truncate(0); // a partial request must not precede the next one
         }
     }
 
-    /** The next reply, or null when none has come. */
+    /** Returns the next reply, or null if none has arrived. */
     public @Nullable RespValue take() {
         RespValue next = replies.next();
         if (passesBy && next != null && !(next instanceof RespValue.Push)) {
@@ -69,12 +70,11 @@ public final class LocalStream extends DirectStream {
         return next;
     }
 
-    /** Nobody will take the next reply, which has not come yet. */
+    /** Discards the next reply when it arrives. Push messages do not count. */
     public void passByReply() {
         passesBy = true;
     }
 
-    /** Leaves the node. */
     public void leave() {
         if (isOpen() && handler != null) {
             close();
@@ -82,7 +82,7 @@ public final class LocalStream extends DirectStream {
         }
     }
 
-    /** The node is dead: nothing leads to it any more. */
+    /** Closes the stream and drops the reference to the stopped node. */
     public void nodeDied() {
         close();
         handler = null;

@@ -13,50 +13,47 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to a server that speaks RESP, over whatever stream: requests go out in order, as soon as the
- * connection is made, and replies come in that order. Used on its owner's thread, within its owner's turns.
+ * A pipelined RESP client connection over any stream. Requests are queued until the connection is established, and
+ * replies are matched to them in order. Used within the event-loop iterations of its owner.
  */
 public final class RespLink implements StreamHandler {
-    /** Something that is sent and gets replies. */
+    /** One or more commands and the callbacks for their replies. */
     public interface Request {
-        /** What is sent: one command or several. */
         void write(RespWriter out);
 
-        /** How many replies it gets; asked when it has been written. */
+        /** Returns the number of expected replies. Called after {@link #write}. */
         default int replies() {
             return 1;
         }
 
         /**
-         * A reply came.
+         * Called for each reply.
          *
-         * @param missing how many are still to come
+         * @param missing the number of replies still expected
          */
         void onReply(RespValue reply, int missing);
 
-        /** The connection ended before it was sent. */
+        /** Called if the connection closes before the request is sent. */
         default void onNotSent(CloseCause cause) {}
 
-        /** The connection ended before the last reply. */
+        /** Called if the connection closes after the request is sent and before its last reply. */
         default void onLost(CloseCause cause) {}
     }
 
-    /** Hears what becomes of the connection. */
+    /** Receives connection events. */
     public interface Owner {
         /** See {@link StreamHandler#connectsAsAdministrator}. */
         default boolean connectsAsAdministrator() {
             return false;
         }
 
-        /** It is made; what waited has been sent. */
+        /** Called when the connection is established, after the queued requests are sent. */
         default void onOpen() {}
 
-        /** It has ended, or was given up; its requests hear of it next. */
+        /** Called when the connection is lost or aborted, before its requests are notified. */
         void onEnd(CloseCause cause);
 
-        /**
-         * What came is no reply, or nobody had asked for it. The connection cannot be trusted and has been given up.
-         */
+        /** Called after a malformed or unsolicited reply has aborted the connection. */
         void onNonsense(ProtocolError error);
     }
 
@@ -80,13 +77,13 @@ public final class RespLink implements StreamHandler {
     private boolean open;
     private boolean ended;
 
-    /** Begins to connect: {@code dial} opens a stream whose handler is what it is given. */
+    /** Starts connecting. {@code dial} opens a stream with the given handler. */
     public RespLink(Function<StreamHandler, Stream> dial, Owner owner) {
         this.owner = owner;
         this.stream = dial.apply(this);
     }
 
-    /** Gives it up with {@link CloseCause#TIMED_OUT} when it is not made within {@code timeoutMs}. */
+    /** Aborts with {@link CloseCause#TIMED_OUT} if the connection is not established within {@code timeoutMs}. */
     public RespLink connectWithin(Timers timers, long timeoutMs) {
         if (!open && !ended) {
             connectTimer = timers.after(timeoutMs, () -> end(CloseCause.TIMED_OUT));
@@ -99,17 +96,15 @@ public final class RespLink implements StreamHandler {
         return owner.connectsAsAdministrator();
     }
 
-    /** What it goes over. */
     public Stream stream() {
         return stream;
     }
 
-    /** Whether the connection is made and has not ended. */
     public boolean isOpen() {
         return open && !ended;
     }
 
-    /** Sends it, now or as soon as the connection is made. */
+    /** Sends a request, or queues it until the connection is established. */
     public void submit(Request request) {
         if (ended) {
             throw new IllegalStateException("The connection to " + stream.remote() + " is closed");
@@ -131,7 +126,7 @@ public final class RespLink implements StreamHandler {
         }
     }
 
-    /** Gives it up: what is under way is lost. */
+    /** Resets the connection and fails all pending requests. */
     public void end(CloseCause cause) {
         if (!ended) {
             stream.reset();
@@ -139,7 +134,7 @@ public final class RespLink implements StreamHandler {
         }
     }
 
-    /** Closes it in order; nobody hears any more. */
+    /** Closes the connection cleanly, without calling any callbacks. */
     public void close() {
         if (!ended) {
             ended = true;
@@ -149,9 +144,9 @@ public final class RespLink implements StreamHandler {
     }
 
     /**
-     * Ends the conversation, not the stream: what follows on it is of another kind.
+     * Stops reading replies but leaves the stream open, for when it switches to another format.
      *
-     * @return the bytes that have come after the last reply
+     * @return the bytes received after the last reply
      */
     public byte[] handOver() {
         ended = true;
@@ -159,7 +154,7 @@ public final class RespLink implements StreamHandler {
         return replies.takeRest();
     }
 
-    /** Bytes that came and make no whole reply yet. */
+    /** Returns the number of bytes received but not yet parsed. */
     public int bufferedBytes() {
         return replies.buffered();
     }

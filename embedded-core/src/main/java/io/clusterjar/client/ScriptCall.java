@@ -4,11 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The words of an {@code EVAL}. */
+/** Builds the arguments of an {@code EVAL} command. */
 public final class ScriptCall {
     private ScriptCall() {}
 
-    /** Those that run {@code script} over {@code keys}. */
     public static String[] words(String script, List<String> keys, String... arguments) {
         Objects.requireNonNull(script, "script");
         Objects.requireNonNull(keys, "keys");

@@ -4,11 +4,11 @@ import io.clusterjar.base.Bytes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The words of a request as callers give them, who may be mistaken. */
+/** Validates and encodes command arguments passed to the public API. */
 public final class Words {
     private Words() {}
 
-    /** Refuses a request without words, or with one that is null. */
+    /** Rejects an empty array and null elements. */
     public static void check(String parameter, @Nullable Object[] words) {
         checkEach(parameter, words);
         if (words.length == 0) {
@@ -16,7 +16,7 @@ public final class Words {
         }
     }
 
-    /** Refuses null among them. */
+    /** Rejects null elements. */
     static void checkEach(String parameter, @Nullable Object[] words) {
         Objects.requireNonNull(words, parameter);
         for (int i = 0; i < words.length; i++) {
@@ -26,7 +26,7 @@ public final class Words {
         }
     }
 
-    /** A request in UTF-8, when nothing is wrong with {@code words}. */
+    /** Validates the arguments and encodes them as UTF-8. */
     public static byte[][] utf8(String... words) {
         check("words", words);
         byte[][] bytes = new byte[words.length][];

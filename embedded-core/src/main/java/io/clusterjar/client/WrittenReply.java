@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What Java knows as a reply, written as a node writes it: the way back of {@link JavaReply}. */
+/** Encodes Java values as replies; the inverse of {@link JavaReply}. */
 public final class WrittenReply {
     private WrittenReply() {}
 
     /**
-     * Checks that a value can be a reply.
+     * Checks that a value can be encoded.
      *
-     * @throws IllegalArgumentException naming the type that cannot
+     * @throws IllegalArgumentException if it contains an unsupported type
      */
     public static void check(@Nullable Object value) {
         write(new RespWriter(), value);
     }
 
-    /** Writes a value, in the writer's version of the protocol. */
+    /** Writes a value in the writer's protocol version. */
     public static void write(RespWriter out, @Nullable Object value) {
         if (value == null) {
             out.nullBulk();

@@ -1,4 +1,7 @@
-/** Clients of servers that speak RESP: one over whatever stream, and one inside the JVM, without a socket under it. */
+/**
+ * Internal RESP clients: one over any network stream, and an in-process connection without a socket. Does not depend on
+ * node code.
+ */
 @NullMarked
 package io.clusterjar.client;
 

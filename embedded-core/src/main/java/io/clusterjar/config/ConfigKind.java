@@ -1,22 +1,19 @@
 package io.clusterjar.config;
 
-/** How the text of a parameter is read. */
+/** The syntax of a parameter value. */
 public enum ConfigKind {
-    /** {@code yes} or {@code no}; its number is 1 or 0. */
+    /** {@code yes} or {@code no}, stored as 1 or 0. */
     BOOL,
-    /** A plain integer. */
     INTEGER,
     /** Bytes, with an optional unit: {@code kb} is 1024, {@code k} is 1000. */
     MEMORY,
-    /** Bytes, or a percentage of {@code maxmemory} that is kept as a negative number. */
+    /** Bytes, or a percentage of {@code maxmemory}, which is stored as a negative number. */
     MEMORY_OR_PERCENT,
-    /** An integer in base eight. */
     OCTAL,
-    /** Any text. */
     TEXT,
-    /** One of a few words; its number is the index among them. */
+    /** One of a fixed list of choices, stored as its index. */
     ENUM,
-    /** {@code shutdown-on-...}: words that may be combined. */
+    /** {@code shutdown-on-sigint} and {@code shutdown-on-sigterm}: a combination of flags. */
     SHUTDOWN,
     /** {@code save}: pairs of seconds and changes. */
     SAVE,
@@ -24,24 +21,24 @@ public enum ConfigKind {
     OUTPUT_LIMITS,
     /** {@code oom-score-adj-values}: three integers. */
     OOM_SCORES,
-    /** {@code notify-keyspace-events}: letters; its number is their bits. */
+    /** {@code notify-keyspace-events}: class letters, stored as a bit mask. */
     EVENTS,
     /** {@code latency-tracking-info-percentiles}: numbers from 0 to 100. */
     PERCENTILES,
-    /** {@code bind}: addresses. */
+    /** {@code bind}: a list of addresses. */
     ADDRESSES,
-    /** {@code replicaof}: host and port, or nothing. */
+    /** {@code replicaof}: host and port, or empty. */
     MASTER,
-    /** The name of a file, without a path. */
+    /** A file name without a path. */
     FILE_NAME,
     /** Letters, digits, hyphens and dots. */
     HOST_NAME,
-    /** A name for people, without blanks and control characters. */
+    /** A human-readable node name, in which most punctuation is not allowed. */
     NODE_NAME,
-    /** A template of a process' title. */
+    /** A process title template. */
     PROC_TITLE;
 
-    /** Whether values are numbers first, so that {@link ServerConfig#number} is meant to be asked. */
+    /** Returns true if values are stored as numbers and read with {@link ServerConfig#number}. */
     boolean numeric() {
         return this == BOOL
                 || this == INTEGER

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Parameters by name. */
+/** Looks up parameters by name. */
 public final class ConfigNames {
     private static final Map<String, ConfigKey> BY_NAME = byName();
 
@@ -30,18 +30,18 @@ public final class ConfigNames {
         return map;
     }
 
-    /** The parameter called {@code name}, in either case and by its older name too, or null. */
+    /** Returns the parameter with this name or alias, ignoring case, or null. */
     public static @Nullable ConfigKey find(String name) {
         ConfigKey key = BY_NAME.get(name);
         return key != null ? key : BY_NAME.get(name.toLowerCase(Locale.ROOT));
     }
 
-    /** Returns true for a directive of older versions that Redis ignores at startup. {@code CONFIG} does not know it. */
+    /** Returns true for an obsolete directive that Redis ignores at start-up and {@code CONFIG} rejects. */
     public static boolean isDeprecated(String name) {
         return DEPRECATED.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    /** What to say of a name that no parameter has; with the name that it is most likely a slip of, if one is near. */
+    /** Returns the error message for an unknown parameter, with a spelling suggestion if there is one. */
     static String unknown(String wrong) {
         String lower = wrong.toLowerCase(Locale.ROOT);
         String other = otherDirective(lower);
@@ -54,7 +54,7 @@ public final class ConfigNames {
         return "Unknown parameter " + wrong + (meant == null ? "" : "; did you mean " + meant + "?");
     }
 
-    /** Why a directive is refused that is no parameter, but that files for {@code redis-server} may hold. */
+    /** Returns the reason why a {@code redis.conf} directive other than a parameter is unsupported, or null. */
     private static @Nullable String otherDirective(String name) {
         return switch (name) {
             case "loadmodule" -> "modules cannot be loaded";

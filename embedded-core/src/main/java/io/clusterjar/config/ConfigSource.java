@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * marks are removed, and every line ends with LF. {@link #encode} restores the encoding and the line separator.
  */
 public final class ConfigSource {
-    /** The size limit of a configuration file. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private static final String BOM = "\uFEFF";
@@ -120,7 +119,7 @@ public final class ConfigSource {
         return toByteString(unicode).equals(content) ? unicode.getBytes(wideCharset) : Bytes.latin1(body);
     }
 
-    /** Recognizes a wide charset by its first character, which is a byte order mark or ASCII in all formats. */
+    /** Detects a wide charset by its first character, which is a byte order mark or ASCII in all formats. */
     private static @Nullable Charset detectWideCharset(byte[] content) {
         boolean singleByte = content.length < 2 || content[0] > 0 && content[1] != 0;
         if (singleByte) {

@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Reads and prints the values of parameters as Redis does, with its errors for what it does not take. */
+/** Parses and formats parameter values, with Redis' error messages. */
 final class ConfigText {
-    /** What the name of a node may not hold, for it stands in a line with other words. */
+    /** Characters that are invalid in a node name, which is stored on one line with other fields. */
     private static final String NO_NODE_NAME = "!#$%&()*+:;<>?@[]^{|}~";
 
-    /** The letter of each bit, from the lowest on. */
+    /** The class letter of each bit, lowest bit first. */
     private static final String EVENT_LETTERS = "KEg$lshzxetm?dn";
-    /** What {@code A} stands for: g$lshzxetd. */
+    /** The classes that {@code A} includes: g$lshzxetd. */
     private static final int ALL_EVENTS = 0x27FC;
 
     private static final String[] SHUTDOWN_WORDS = {"default", "save", "nosave", "now", "force"};
@@ -23,7 +23,6 @@ final class ConfigText {
 
     private ConfigText() {}
 
-    /** The number of a numeric parameter. */
     static long number(ConfigKey key, String text) {
         return switch (key.kind()) {
             case BOOL -> bool(text);
@@ -36,7 +35,7 @@ final class ConfigText {
         };
     }
 
-    /** A numeric parameter's value as {@code CONFIG GET} prints it. */
+    /** Formats a numeric value as {@code CONFIG GET} does. */
     static String print(ConfigKey key, long number) {
         return switch (key.kind()) {
             case BOOL -> number == 0 ? "no" : "yes";
@@ -48,7 +47,7 @@ final class ConfigText {
         };
     }
 
-    /** The normal form of a parameter that is no number; {@code current} is its value so far. */
+    /** Validates and normalises a non-numeric value. Output buffer limits are merged into {@code current}. */
     static String text(ConfigKey key, String text, String current) {
         return switch (key.kind()) {
             case SAVE -> save(text);
@@ -66,7 +65,9 @@ final class ConfigText {
         };
     }
 
-    /** The three classes of {@code client-output-buffer-limit}, each as hard limit, soft limit, seconds. */
+    /**
+     * Parses {@code client-output-buffer-limit} into hard limit, soft limit and seconds for each of the three classes.
+     */
     static long[] limits(String text) {
         List<String> words = words(text);
         long[] limits = new long[9];
@@ -79,7 +80,6 @@ final class ConfigText {
         return limits;
     }
 
-    /** Blank-separated words. */
     static List<String> words(String text) {
         List<String> words = new ArrayList<>();
         int at = 0;
@@ -151,7 +151,7 @@ final class ConfigText {
                     default -> throw new ConfigRefused(error);
                 };
         if (digits == 0) {
-            return 0; // as Redis reads it
+            return 0; // as in Redis
         }
         try {
             return Math.multiplyExact(Long.parseLong(text, 0, digits, 10), unit);
@@ -205,7 +205,9 @@ final class ConfigText {
         return bits;
     }
 
-    /** {@code notify-keyspace-events} with all its letters: {@code CONFIG GET} shows no {@code n} beside {@code A}. */
+    /**
+     * Formats {@code notify-keyspace-events} losslessly. {@code CONFIG GET} omits {@code n} when it prints {@code A}.
+     */
     static String allEvents(int bits) {
         String text = printEvents(bits);
         boolean hidesNew = text.startsWith("A") && (bits >> EVENT_LETTERS.indexOf('n') & 1) != 0;

@@ -1,43 +1,42 @@
 package io.clusterjar.config;
 
 /**
- * Mistakes that a cluster's author could have made, planted on purpose so that tests can show that invariants and
- * checkers find them. A node has none unless a test of this project plants it; no parameter of a deployment reaches
- * them.
+ * Deliberate bugs that prove the invariants and checkers can fail. Only this project's own tests can inject them; no
+ * configuration parameter does.
  */
 public enum Flaw {
-    /** A master votes for everybody who asks in an epoch. */
+    /** A master grants every vote request in an epoch. */
     VOTES_TWICE,
-    /** A master's vote is not in its nodes.conf. */
+    /** A master does not persist its vote in {@code nodes.conf}. */
     FORGETS_ITS_VOTE,
-    /** One vote is enough to be elected. */
+    /** A single vote wins an election. */
     NEEDS_NO_MAJORITY,
-    /** Nobody tells a node that claims slots of an older epoch that it was replaced. */
+    /** No {@code UPDATE} is sent to a node that claims slots with a stale epoch. */
     SENDS_NO_UPDATE,
-    /** A partial resynchronisation begins a byte too early. */
+    /** A partial resync starts one byte too early. */
     SENDS_A_BYTE_TWICE,
-    /** A master that cannot see the majority goes on serving. */
+    /** A master keeps serving in a minority partition. */
     SERVES_IN_A_MINORITY,
-    /** A replica deletes keys whose time has come by itself. */
+    /** A replica expires keys itself. */
     EXPIRES_ON_REPLICAS,
-    /** A replaced master holds on to its slots. */
+    /** A replaced master keeps its slots. */
     KEEPS_ITS_SLOTS,
-    /** A replica stands for election without giving way to siblings that have more data. */
+    /** A replica starts its election without the rank delay that favours replicas with more data. */
     IGNORES_ITS_RANK,
-    /** A write is acknowledged before it left for the replicas. */
+    /** A write is acknowledged before it is sent to the replicas. */
     FEEDS_REPLICAS_LATE,
-    /** A promoted replica claims its slots with the epoch of the master that it replaces. */
+    /** A promoted replica claims its slots with the old master's epoch. */
     KEEPS_THE_OLD_EPOCH,
-    /** A node takes the epoch of whoever it hears last for the present one. */
+    /** A node adopts the most recently received epoch, even if it is older. */
     BELIEVES_EVERY_EPOCH,
-    /** A sentinel votes for everybody who asks in an epoch. */
+    /** A sentinel grants every vote request in an epoch. */
     SENTINEL_VOTES_TWICE,
-    /** The epoch of a sentinel's vote is not in its file. */
+    /** A sentinel does not persist the epoch of its vote. */
     SENTINEL_FORGETS_ITS_VOTE,
-    /** A sentinel leads a failover with its own vote alone. */
+    /** A sentinel leads a failover with only its own vote. */
     SENTINEL_NEEDS_NO_MAJORITY,
-    /** A sentinel takes whatever master it hears of last, be the configuration newer or not. */
+    /** A sentinel adopts the master from every hello message, regardless of the configuration epoch. */
     SENTINEL_BELIEVES_EVERY_HELLO,
-    /** A sentinel lets a master that comes back after it was replaced stay one. */
+    /** A sentinel does not demote a replaced master when it returns. */
     SENTINEL_LEAVES_OLD_MASTERS
 }

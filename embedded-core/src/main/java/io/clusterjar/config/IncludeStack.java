@@ -8,7 +8,6 @@ import java.util.List;
  * size of included files. Used by one thread.
  */
 public final class IncludeStack {
-    /** The maximum number of includes inside each other. */
     public static final int MAX_DEPTH = 16;
 
     /** The maximum number of includes in one configuration. A file that is included twice counts twice. */
@@ -24,7 +23,6 @@ public final class IncludeStack {
      * @param identity equal for all paths that lead to the same file
      */
     public record File(ConfigSource source, String identity) {
-        /** Creates a file that is known by its name only. */
         public File(ConfigSource source) {
             this(source, source.name());
         }

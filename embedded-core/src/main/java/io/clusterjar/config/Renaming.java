@@ -3,13 +3,13 @@ package io.clusterjar.config;
 import java.util.List;
 
 /**
- * What a {@code rename-command} line says.
+ * A {@code rename-command} directive.
  *
- * @param from the command
- * @param to what clients call it from now on; empty when they cannot call it any more
+ * @param from the original command name
+ * @param to the new name, or empty if the command is disabled
  */
 public record Renaming(String from, String to) {
-    /** Reads {@code CONFIG other-name}, or {@code CONFIG ""}. */
+    /** Parses {@code CONFIG other-name} or {@code CONFIG ""}. */
     static Renaming of(String line) {
         List<String> words = ConfigText.words(line);
         if (words.size() != 2) {
@@ -19,7 +19,7 @@ public record Renaming(String from, String to) {
         return new Renaming(words.get(0), words.get(1).equals("\"\"") ? "" : words.get(1));
     }
 
-    /** What clients call {@code command} after all of these; empty when they cannot call it. */
+    /** Returns the name of a command after applying the renames in order, or an empty string if it is disabled. */
     public static String nameOf(String command, List<Renaming> all) {
         String name = command;
         for (Renaming renaming : all) {
@@ -30,7 +30,7 @@ public record Renaming(String from, String to) {
         return name;
     }
 
-    /** As it stands in a file. */
+    /** Returns the directive's arguments in configuration file syntax. */
     @Override
     public String toString() {
         return from + " " + (to.isEmpty() ? "\"\"" : to);

@@ -16,22 +16,19 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of one node: their values, and who wants to hear of changes. Used on the node's own thread; a copy
- * shares nothing with its original.
+ * The parameter values of one node, and their change listeners. Used on the node's thread; copies are independent.
  *
- * <p>Reading costs one array access, so that commands may ask on every call. A fresh instance has the defaults of Redis
- * 7.2 but for {@link EmbeddedDefaults}.
+ * <p>A read is one array access, so commands need not cache values. A new instance has the Redis 7.2 defaults,
+ * overridden by {@link EmbeddedDefaults}.
  */
 public final class ServerConfig {
     private static final ConfigKey[] KEYS = ConfigKey.values();
-    /** The directive that defines a user. */
     static final String USER = "user";
-    /** The directive that gives a command another name. */
     static final String RENAME = "rename-command";
 
     /**
-     * What is compared with what clients send, byte by byte, as what {@code user} defines, or told to others so. These
-     * texts have a char for each of these bytes, as CONFIG SET hears them; all others are as people write them.
+     * Parameters that are compared with client input or sent to peers byte for byte. They are stored as byte strings,
+     * with one char per byte, like {@code user} directives. All other values are stored decoded.
      */
     private static final Set<ConfigKey> SAID_BY_CLIENTS = Set.of(
             ConfigKey.REQUIREPASS,
@@ -40,7 +37,7 @@ public final class ServerConfig {
             ConfigKey.CLUSTER_ANNOUNCE_HUMAN_NODENAME);
 
     private static final byte[] NO_GLOB = {};
-    /** A backlog is never smaller, whatever is asked for. */
+    /** Smaller values of {@code repl-backlog-size} are raised to this. */
     private static final long LEAST_BACKLOG_BYTES = 16 * 1024;
 
     private final long[] numbers;
@@ -54,12 +51,12 @@ public final class ServerConfig {
     private Map<ConfigKey, String> latin1Values = Map.of();
 
     private @Nullable Flaw flaw;
-    /** Whether parameters are taken that nothing here acts on. */
+    /** If true, unsupported parameters are accepted. */
     private boolean tolerant;
 
-    private int failing; // index of the parameter that a change was busy with
+    private int failing; // index of the parameter being changed, for the error reply
 
-    /** The defaults of an embedded node. */
+    /** Creates a configuration with the embedded defaults. */
     public ServerConfig() {
         this(Presets.EMBEDDED);
     }
@@ -91,17 +88,17 @@ public final class ServerConfig {
         }
     }
 
-    /** The defaults of {@code redis-server}, nothing changed. */
+    /** Returns a configuration with the unmodified {@code redis-server} defaults. */
     public static ServerConfig redisDefaults() {
         return new ServerConfig(Presets.REDIS);
     }
 
-    /** The same values, no listeners, not started. */
+    /** Returns a copy without listeners. */
     public ServerConfig copy() {
         return new ServerConfig(this);
     }
 
-    /** Whether every parameter has the value that it has in {@code other}. */
+    /** Returns true if all values equal those of {@code other}. */
     public boolean hasValuesOf(ServerConfig other) {
         return Arrays.equals(numbers, other.numbers)
                 && Arrays.equals(texts, other.texts)
@@ -111,7 +108,7 @@ public final class ServerConfig {
                 && flaw == other.flaw;
     }
 
-    /** Takes over all values of {@code other}; listeners hear what has changed by that. */
+    /** Copies all values from {@code other} and notifies the listeners of those that changed. */
     public void restore(ServerConfig other) {
         List<Runnable> concerned = new ArrayList<>();
         for (Listener listener : listeners) {
@@ -126,39 +123,33 @@ public final class ServerConfig {
         concerned.forEach(Runnable::run);
     }
 
-    // ---- mistakes on purpose
 
-    /** Plants a mistake, for tests that show that it is found. */
+    /** Injects a bug. For this project's tests only. */
     public void plant(Flaw planted) {
         flaw = planted;
     }
 
-    /** Whether this mistake is planted here. */
+    /** Returns true if the given bug is injected. */
     public boolean has(Flaw asked) {
         return flaw == asked;
     }
 
-    // ---- reading
 
-    /**
-     * A parameter that is a number: the number itself, bytes, 1 or 0 of a {@code yes} or {@code no}, the index of an
-     * enumeration's word, the bits of {@code notify-keyspace-events}. A percentage is negative.
-     */
+    /** Returns a numeric value in the representation of its {@link ConfigKind}. */
     public long number(ConfigKey key) {
         return numbers[key.ordinal()];
     }
 
-    /** {@link #number} where it fits an int; larger values become the largest int. */
+    /** Returns {@link #number} clamped to the range of {@code int}. */
     public int integer(ConfigKey key) {
         return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, numbers[key.ordinal()]));
     }
 
-    /** Whether a {@code yes} or {@code no} parameter is {@code yes}. */
     public boolean flag(ConfigKey key) {
         return numbers[key.ordinal()] != 0;
     }
 
-    /** Any parameter as {@code CONFIG GET} shows it. */
+    /** Returns any value as {@code CONFIG GET} formats it. */
     public String text(ConfigKey key) {
         String text = texts[key.ordinal()];
         return text != null ? text : ConfigText.print(key, numbers[key.ordinal()]);
@@ -170,17 +161,17 @@ public final class ServerConfig {
         return number(ConfigKey.MAXMEMORY) == 0 || !(policy.endsWith("-lru") || policy.endsWith("-lfu"));
     }
 
-    /** Whether {@code maxmemory-policy} goes by how often keys are used, and not by when they were used last. */
+    /** Returns true if {@code maxmemory-policy} is an LFU policy. */
     public boolean usesFrequency() {
         return text(ConfigKey.MAXMEMORY_POLICY).endsWith("-lfu");
     }
 
-    /** {@code requirepass} as people write it; empty for none. */
+    /** Returns the decoded {@code requirepass}, or an empty string. */
     public String password() {
         return asWritten(ConfigKey.REQUIREPASS);
     }
 
-    /** Any parameter as people write it: that is what files have. */
+    /** Returns a value as decoded text, in configuration file syntax. */
     public String asWritten(ConfigKey key) {
         if (key == ConfigKey.NOTIFY_KEYSPACE_EVENTS) {
             return ConfigText.allEvents(integer(key));
@@ -189,7 +180,7 @@ public final class ServerConfig {
         return SAID_BY_CLIENTS.contains(key) ? asPeopleWrite(text) : text;
     }
 
-    /** The same with a char for each byte that is in the file. */
+    /** Returns a value as a byte string for the configuration file. */
     String inFile(ConfigKey key) {
         return SAID_BY_CLIENTS.contains(key) ? text(key) : toBytes(key, asWritten(key));
     }
@@ -200,23 +191,23 @@ public final class ServerConfig {
         return workingDirectory == null || name.isEmpty() ? name : workingDirectory.resolve(name);
     }
 
-    /** The parameter of that name as people write it; empty when there is none. */
+    /** Returns the decoded value of the named parameter, or an empty string if the name is unknown. */
     public String asWritten(String name) {
         ConfigKey key = ConfigNames.find(name);
         return key == null ? "" : asWritten(key);
     }
 
-    /** What {@code user} lines define: a name and its rules each, in the order in which they were added. */
+    /** Returns the {@code user} directives, each a name and its rules, in order of definition. */
     public List<String> users() {
         return users;
     }
 
-    /** What {@code rename-command} lines say, in the order in which they were added. */
+    /** Returns the {@code rename-command} directives in order of definition. */
     public List<Renaming> renamed() {
         return renamed;
     }
 
-    /** {@code save}: pairs of seconds and changes, one after the other. */
+    /** Returns {@code save} as alternating seconds and change counts. */
     public long[] savePoints() {
         List<String> words = ConfigText.words(text(ConfigKey.SAVE));
         long[] points = new long[words.size()];
@@ -227,14 +218,13 @@ public final class ServerConfig {
     }
 
     /**
-     * {@code client-output-buffer-limit}: hard limit in bytes, soft limit in bytes and seconds for normal, replica and
-     * pub/sub clients: nine numbers.
+     * Returns {@code client-output-buffer-limit} as nine numbers: hard limit in bytes, soft limit in bytes and seconds
+     * for normal, replica and Pub/Sub clients.
      */
     public long[] outputLimits() {
         return ConfigText.limits(text(ConfigKey.CLIENT_OUTPUT_BUFFER_LIMIT));
     }
 
-    /** {@code latency-tracking-info-percentiles}. */
     public double[] percentiles() {
         List<String> words = ConfigText.words(text(ConfigKey.LATENCY_TRACKING_INFO_PERCENTILES));
         double[] percentiles = new double[words.size()];
@@ -245,8 +235,7 @@ public final class ServerConfig {
     }
 
     /**
-     * Tells {@code show} name and value of every parameter that one of {@code patterns} names, each once, as clients hear
-     * them: with a char for each byte.
+     * Implements {@code CONFIG GET}. Passes each matching name once to the consumer, with its value as a byte string.
      */
     public void get(List<String> patterns, BiConsumer<String, String> show) {
         List<String> shown = new ArrayList<>();
@@ -299,20 +288,18 @@ public final class ServerConfig {
         return false;
     }
 
-    // ---- writing
 
     /**
-     * Sets a parameter from its text as people write it. {@code user} is none, but defines users: one, or one in each line; those that
-     * were defined before remain. {@code rename-command} gives commands other names in the same way.
+     * Sets a parameter from decoded text. The directives {@code user} and {@code rename-command} take one definition
+     * per line and add to the existing ones.
      *
-     * @throws IllegalArgumentException when there is no such parameter, naming one that is near, or when it does not
-     *     take the value
+     * @throws IllegalArgumentException if the name is unknown or the value is invalid
      */
     public void set(String name, String value) {
         setSent(name, asSent(value));
     }
 
-    /** {@link #set(String, String)} from a text that has a char for each byte of a file. */
+    /** Like {@link #set(String, String)}, but takes a byte string. */
     public void setSent(String name, String value) {
         if (name.equalsIgnoreCase(USER)) {
             value.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(this::addUser);
@@ -373,7 +360,11 @@ public final class ServerConfig {
         users = List.copyOf(more);
     }
 
-    /** Sets a parameter from its text; {@link IllegalArgumentException} when it does not take the value. */
+    /**
+     * Sets a parameter.
+     *
+     * @throws IllegalArgumentException if the value is invalid
+     */
     public void set(ConfigKey key, String value) {
         try {
             change(new ConfigKey[] {key}, new String[] {value});
@@ -382,21 +373,19 @@ public final class ServerConfig {
         }
     }
 
-    /** Sets a number without a text between. */
     public void set(ConfigKey key, long value) {
         set(key, Long.toString(value));
     }
 
-    /** Sets a {@code yes} or {@code no}. */
     public void set(ConfigKey key, boolean value) {
         set(key, value ? "yes" : "no");
     }
 
     /**
-     * {@code CONFIG SET}: all of them or none. Names and values alternate, with a char for each byte that was sent.
+     * Implements {@code CONFIG SET}, atomically. Names and values alternate and are byte strings.
      *
-     * @param mayGuarded whether {@code enable-protected-configs} lets whoever asks set those that it guards
-     * @return null when all are set, else the error reply without its leading {@code -}
+     * @param mayGuarded true if {@code enable-protected-configs} lets this client set protected parameters
+     * @return null on success, otherwise the error reply without the leading {@code -}
      */
     public @Nullable String setAll(List<String> namesAndValues, boolean mayGuarded) {
         int count = namesAndValues.size() / 2;
@@ -432,7 +421,7 @@ public final class ServerConfig {
         }
     }
 
-    /** Whether the first parameter with which something may be wrong is one that stays while data are being loaded. */
+    /** Returns true if a parameter that cannot change during loading precedes any unknown or immutable one. */
     public static boolean stayWhileLoading(List<String> namesAndValues) {
         for (int i = 0; i < namesAndValues.size(); i += 2) {
             ConfigKey key = ConfigNames.find(namesAndValues.get(i));
@@ -446,7 +435,7 @@ public final class ServerConfig {
         return false;
     }
 
-    /** What there is against setting {@code key} at all, with its name as it was {@code said}. */
+    /** Returns the error reply if {@code key} is immutable, protected or repeated, otherwise null. */
     private static @Nullable String refusal(ConfigKey key, String said, String[] names, int last, boolean mayGuarded) {
         if (key.immutable()) {
             return failed(said, "can't set immutable config");
@@ -462,7 +451,7 @@ public final class ServerConfig {
         return null;
     }
 
-    /** The bytes that {@code text} says, as in {@code 64mb}; -1 when it says none. */
+    /** Parses a memory size such as {@code 64mb}. Returns -1 if it is invalid. */
     public static long bytes(String text) {
         try {
             return ConfigText.memory(text, "");
@@ -471,7 +460,7 @@ public final class ServerConfig {
         }
     }
 
-    /** Whether a parameter, if there is one of that name, has a value that must not be shown. */
+    /** Returns true if the named parameter exists and its value must be redacted. */
     public static boolean isSensitive(String name) {
         ConfigKey key = ConfigNames.find(name);
         return key != null && key.sensitive();
@@ -515,7 +504,7 @@ public final class ServerConfig {
             return;
         }
         if (!key.kind().numeric()) {
-            boolean anyPath = key == ConfigKey.ACLFILE && tolerant; // for a node that is a process of this machine
+            boolean anyPath = key == ConfigKey.ACLFILE && tolerant; // a redis-server process can use any local path
             String text = anyPath ? value : ConfigText.text(key, value, text(key));
             requireEffect(key, text.equals(key.preset()));
             texts[key.ordinal()] = text;
@@ -532,16 +521,16 @@ public final class ServerConfig {
     }
 
     /**
-     * Whether any value is taken from now on that Redis takes, also where nothing here acts on it: for whoever acts on
-     * it himself, or tells the user by {@link #unheeded()}.
+     * Sets whether unsupported parameters are accepted. The caller must then implement them or report
+     * {@link #unheeded()} to the user.
      */
     public void tolerate(boolean everything) {
         tolerant = everything;
     }
 
     /**
-     * The parameters that have another value than Redis' default and that no node acts on: name and reason, in the
-     * order of their names' table.
+     * Returns the name and reason for each parameter that differs from its Redis default but has no effect, in
+     * declaration order.
      */
     public Map<String, String> unheeded() {
         Map<String, String> reasons = new LinkedHashMap<>();
@@ -555,7 +544,7 @@ public final class ServerConfig {
         return reasons;
     }
 
-    /** Nothing is taken that would then not happen. */
+    /** Rejects a non-default value of an unsupported parameter. */
     private void requireEffect(ConfigKey key, boolean isPreset) {
         String reason = isPreset || tolerant ? null : WithoutEffect.refusal(key);
         if (reason != null) {
@@ -564,18 +553,19 @@ public final class ServerConfig {
     }
 
     /**
-     * Notes whom the node follows now, which is a parameter to those who ask and in the file: host and port, or nothing. It
-     * was told so otherwise than by this parameter.
+     * Updates {@code replicaof} after a role change, for {@code CONFIG GET} and {@code CONFIG REWRITE}. Does not notify
+     * listeners.
+     *
+     * @param master host and port, or empty
      */
     public void follows(String master) {
         texts[ConfigKey.REPLICAOF.ordinal()] = master;
     }
 
-    // ---- listening
 
     /**
-     * Runs {@code listener} after every change of {@code key}. It may throw {@link ConfigRefused}: then the change, and
-     * all made by the same command, are undone.
+     * Runs {@code listener} after each change of {@code key}. If it throws {@link ConfigRefused}, all changes made by
+     * the same command are rolled back.
      */
     public void onChange(ConfigKey key, Runnable listener) {
         listeners.add(new Listener(key, listener));
@@ -589,26 +579,25 @@ public final class ServerConfig {
         }
     }
 
-    // ---- the file
 
-    /** The configuration file, or null when the node was started without one. */
+    /** Returns the path of the configuration file, or null if the node was started without one. */
     public @Nullable String filePath() {
         return filePath;
     }
 
-    /** Says which file {@code CONFIG REWRITE} writes. */
+    /** Sets the file that {@code CONFIG REWRITE} updates. */
     public void filePath(@Nullable String path) {
         filePath = path;
     }
 
-    /** Gives a server that runs as a process its working directory, which makes {@code dir} changeable. */
+    /** Sets the working directory of a server that runs as a process, which makes {@code dir} mutable. */
     public void workingDirectory(WorkingDirectory directory) {
         workingDirectory = directory;
     }
 
     private record Listener(ConfigKey key, Runnable listener) {}
 
-    /** Made once: a new instance is then two array copies. */
+    /** Parsed once, so that creating a configuration only copies two arrays. */
     private static final class Presets {
         static final ServerConfig REDIS = new ServerConfig(false);
         static final ServerConfig EMBEDDED = new ServerConfig(true);

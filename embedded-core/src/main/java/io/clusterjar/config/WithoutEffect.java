@@ -5,9 +5,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters that nothing here acts on, and why: some would ask for what a node does not have, so any value but the
- * default is refused; all others concern how {@code redis-server} is built or hosted, which no client can see. Whatever
- * is in neither list acts.
+ * The parameters that a node does not implement, with reasons. Those that request a missing feature are rejected unless
+ * they have the default value. Those that only concern how {@code redis-server} is built or hosted are ignored. All
+ * other parameters take effect.
  */
 final class WithoutEffect {
     private static final String PROCESS = "the application manages the process of an embedded node";
@@ -15,10 +15,8 @@ final class WithoutEffect {
     private static final String SPEED = "performance tuning for redis-server";
     private static final String DEFRAG = "applies to activedefrag, which is not supported";
 
-    /** What is wanted is not to be had: the reason is told when another value than the default is set. */
     private static final Map<ConfigKey, String> REFUSED = new EnumMap<>(ConfigKey.class);
 
-    /** What is wanted shows nowhere. */
     private static final Map<ConfigKey, String> HARMLESS = new EnumMap<>(ConfigKey.class);
 
     static {
@@ -103,12 +101,12 @@ final class WithoutEffect {
         }
     }
 
-    /** Why {@code key} cannot have another value than its default, or null when it can. */
+    /** Returns the reason why non-default values of {@code key} are rejected, or null. */
     static @Nullable String refusal(ConfigKey key) {
         return REFUSED.get(key);
     }
 
-    /** Why {@code key} shows nowhere, or null when it does, or is refused. */
+    /** Returns the reason why {@code key} is accepted but ignored, or null. */
     static @Nullable String excuse(ConfigKey key) {
         return HARMLESS.get(key);
     }

@@ -1,5 +1,6 @@
 /**
- * The configuration of a node: every Redis parameter with its type, range, default and current value.
+ * Node configuration. {@link ServerConfig} holds the current values, {@link ConfigKey} defines every Redis parameter,
+ * and {@link ConfigSource} decodes files. Depends only on the utilities.
  */
 @NullMarked
 package io.clusterjar.config;

@@ -13,23 +13,26 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The functions of chapter 5.1 of the manual, without those that touch files or other functions' environments. */
+/**
+ * The basic functions of the Lua manual, section 5.1 ({@code lbaselib.c}), without file access and function
+ * environments.
+ */
 final class BaseLibrary {
     private static final LuaString METATABLE = LuaString.of("__metatable");
     private static final LuaString TO_STRING = LuaString.of("__tostring");
     private static final LuaString COLLECT = LuaString.of("collect");
     private static final LuaString ASSERTION_FAILED = LuaString.of("assertion failed!");
     private static final LuaString LOAD_NAME = LuaString.of("=(load)");
-    /** As many values, arguments among them, fit on a stack of C. */
+    /** {@code LUAI_MAXCSTACK}, which includes the arguments. */
     private static final int MAX_UNPACKED = 8000;
-    /** What a value takes among arguments and results. */
+    /** Estimated memory per unpacked value. */
     private static final long UNPACKED_BYTES = 16;
 
     private static final int MAX_RADIX = 36;
 
     private final Lua lua;
 
-    // Those that the machine knows and carries out itself.
+    // The interpreter recognises these functions by identity and has fast paths for them.
     final JavaFunction protectedCall = this::protectedCall;
     final JavaFunction handledCall = this::handledCall;
     final JavaFunction next = BaseLibrary::next;
@@ -76,7 +79,6 @@ final class BaseLibrary {
         };
     }
 
-    // ---- errors
 
     private static void assertTrue(LuaCall call) {
         if (!Operations.isTrue(call.any(1))) {
@@ -131,7 +133,7 @@ final class BaseLibrary {
     }
 
     private @Nullable Object[] caught(Coroutine on, @Nullable Object handler, LuaError error) {
-        on.nested++; // what can't be called has been called
+        on.nested++; // the failed call still counts towards the nesting limit
         Object value = lua.errors().settle(on, error).value();
         on.nested--;
         return handler == ErrorHandling.NOBODY ? lua.caught(value) : new Object[] {false, value};
@@ -152,7 +154,6 @@ final class BaseLibrary {
         return all;
     }
 
-    // ---- tables
 
     private static void next(LuaCall call) {
         LuaTable table = call.table(1);
@@ -252,7 +253,6 @@ final class BaseLibrary {
         call.returns(arguments(call, from + 1));
     }
 
-    // ---- values
 
     private static void toText(LuaCall call) {
         Object value = call.any(1);
@@ -283,9 +283,9 @@ final class BaseLibrary {
         return character == ' ' || character >= '\t' && character <= '\r';
     }
 
-    /** As {@code strtoul} reads it: what is too great is the greatest number, a minus sign counts down from 2^64. */
+    /** Parses like {@code strtoul}: overflow saturates, and a minus sign negates modulo 2^64. */
     private static @Nullable Double parse(LuaString text, int radix) {
-        byte[] bytes = Arrays.copyOf(text.bytes(), text.length() + 2); // C's strings end with a zero
+        byte[] bytes = Arrays.copyOf(text.bytes(), text.length() + 2); // NUL-terminated, as in C
         int at = 0;
         while (isSpace(bytes[at])) {
             at++;
@@ -321,7 +321,7 @@ final class BaseLibrary {
     }
 
     private static long usedBytes() {
-        return 1 << 15; // as little as a fresh machine has; what a script holds is not told by any JVM
+        return 1 << 15; // a constant that resembles a new VM; the JVM cannot measure a script's memory use
     }
 
     private static void collectGarbage(LuaCall call) {
@@ -336,7 +336,6 @@ final class BaseLibrary {
         }
     }
 
-    // ---- sources
 
     private void load(LuaCall call, Supplier<LuaFunction> compiler) {
         try {

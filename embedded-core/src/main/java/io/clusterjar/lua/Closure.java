@@ -3,11 +3,11 @@ package io.clusterjar.lua;
 import io.clusterjar.lua.value.LuaClosure;
 import io.clusterjar.lua.value.LuaTable;
 
-/** A function of a script with the variables that it uses. */
+/** A Lua function with its upvalues. */
 final class Closure extends LuaClosure {
     final Code code;
     final Upvalue[] upvalues;
-    /** Where its globals are. */
+    /** The function's environment table. */
     LuaTable globals;
 
     Closure(Code code, LuaTable globals) {

@@ -4,16 +4,18 @@ import io.clusterjar.lua.compiler.Prototype;
 import io.clusterjar.lua.value.LuaString;
 import org.jspecify.annotations.Nullable;
 
-/** A prototype made ready to run: constants lie as values do in registers. Shared by all closures of it. */
+/** A prototype prepared for execution, with its constants in register layout. Shared by all its closures. */
 final class Code {
     final Prototype prototype;
-    /** The name of the whole source: {@code @file}, {@code =name}, or the source itself. */
+    /** The chunk name: {@code @file}, {@code =name} or the source text. */
     final LuaString source;
 
     final int[] instructions;
-    /** What the machine reads: the instructions themselves, unless somebody hears of its lines, see {@link Lines}. */
+    /**
+     * The array that the interpreter executes. It is {@link #instructions} unless a {@link Lines} hook is installed.
+     */
     final int[] running;
-    /** As in {@link Frame#refs}. */
+    /** Same layout as {@link Frame#refs}. */
     final @Nullable Object[] constants;
 
     final double[] numbers;

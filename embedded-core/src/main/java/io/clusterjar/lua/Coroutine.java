@@ -3,44 +3,46 @@ package io.clusterjar.lua;
 import io.clusterjar.lua.value.LuaThread;
 import org.jspecify.annotations.Nullable;
 
-/** A thread of Lua's: frames that run, wait, or are over. The script itself runs on one that cannot yield. */
+/**
+ * A Lua thread and its call stack ({@code lua_State}). The script itself runs on the main thread, which cannot yield.
+ */
 final class Coroutine extends LuaThread {
-    /** What {@link #nested} begins with. */
+    /** Initial value of {@link #nested}. */
     static final int NESTED = 1;
 
     enum Status {
         SUSPENDED,
         RUNNING,
-        /** It has resumed another one. */
+        /** Has resumed another coroutine. */
         NORMAL,
         DEAD
     }
 
     Status status = Status.SUSPENDED;
-    /** What it will run; null once it does. */
+    /** The body, or null once it has started. */
     @Nullable
     Object function;
-    /** The function that runs, or is about to go on. */
+    /** The innermost frame. */
     @Nullable
     Frame top;
-    /** How many functions it is in, those of Java that have called others included. */
+    /** Call depth, including Java functions that have called back into Lua. */
     int depth;
-    /** How many it may be in; more while the error of too many is handled. */
+    /** Limit of {@link #depth}. Raised while a stack overflow is being handled. */
     int maxDepth = Lua.MAX_DEPTH;
-    /** How many of them were called by functions of Java, or by the machine itself. */
+    /** Active calls made by Java functions or by the VM itself ({@code nCcalls}). */
     int nested = NESTED;
-    /** How many such calls those are in who have resumed it: they count as its own where there can be too many. */
+    /** The {@link #nested} calls of the resuming coroutines, which count towards the same limit. */
     int nestedBelow;
-    /** How many functions of Java run now, above {@link #top}: one that has called another one is one of them. */
+    /** Active Java functions above {@link #top}, including those waiting for a callee. */
     int javaCalls;
-    /** Who catches errors of what a function of Java calls under protection; the innermost. */
+    /** The innermost protected call made by a Java function. */
     @Nullable
     Guard guard;
-    /** What was returned or yielded last. */
+    /** The values last returned or yielded. */
     @Nullable
     Object[] results = {};
 
-    /** A {@code pcall} or {@code xpcall} by a function of Java, while {@code below} was on top. */
+    /** A {@code pcall} or {@code xpcall} made by a Java function while {@code below} was the top frame. */
     record Guard(
             @Nullable Object handler,
             @Nullable Frame below,

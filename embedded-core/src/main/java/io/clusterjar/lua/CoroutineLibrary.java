@@ -10,12 +10,12 @@ import io.clusterjar.lua.value.LuaTable;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** {@code coroutine}. */
+/** The {@code coroutine} library. */
 final class CoroutineLibrary {
     private final Lua lua;
     private final Coroutine main;
 
-    /** The machine knows it: its results leave the coroutine. */
+    /** The interpreter recognises this function by identity and suspends the coroutine with its results. */
     final JavaFunction yield = this::leave;
 
     CoroutineLibrary(Lua lua, Coroutine main) {
@@ -80,7 +80,7 @@ final class CoroutineLibrary {
         });
     }
 
-    /** A message tells where the coroutine was called; a number is one as well. */
+    /** Prefixes a string or number error with the caller's position. */
     private static @Nullable Object placed(@Nullable Object value, LuaCall call) {
         if (value instanceof Double number) {
             return BaseLibrary.join(call.where(1), LuaNumbers.text(number));

@@ -5,11 +5,11 @@ import io.clusterjar.lua.value.LuaFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows errors to the handler of the {@code xpcall} that they happen in: there and then, before any function is left.
- * An error of the handler itself is shown to it as well, until there are too many calls within each other.
+ * Runs {@code xpcall} message handlers at the point of the error, before the stack unwinds. An error in a handler is
+ * passed to the same handler, until the nesting limit is reached.
  */
 final class ErrorHandling {
-    /** In place of a handler where there is none, as under {@code pcall}. */
+    /** Marks a protected call without a message handler, such as {@code pcall}. */
     static final Object NOBODY = new Object();
 
     private final Lua lua;
@@ -18,7 +18,7 @@ final class ErrorHandling {
         this.lua = lua;
     }
 
-    /** What becomes of an error when its handler, if it has one, has seen it. */
+    /** Applies the current message handler, if any, and returns the resulting error. */
     LuaError settle(Coroutine on, LuaError error) {
         Object handler = error.isSettled() ? NOBODY : handler(on);
         if (handler == NOBODY) {
@@ -51,7 +51,7 @@ final class ErrorHandling {
         }
     }
 
-    /** One call more than a coroutine can have. What handles this error can have some. */
+    /** Returns the stack overflow error and raises the depth limit so that a handler can run. */
     LuaError stackOverflow(Coroutine on) {
         if (on.maxDepth > Lua.MAX_DEPTH) {
             return LuaError.settled(Lua.ERROR_IN_HANDLING);

@@ -3,7 +3,9 @@ package io.clusterjar.lua;
 import io.clusterjar.lua.value.LuaFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A call that its owner lets run piece by piece. While it is paused, the machine runs nothing else. */
+/**
+ * A Lua call that runs in slices. While it is paused, only {@link Lua#callWhilePaused} may run other code on the VM.
+ */
 public final class Execution {
     private final Lua lua;
     private final LuaFunction function;
@@ -19,11 +21,11 @@ public final class Execution {
     }
 
     /**
-     * Runs it until it ends or pauses.
+     * Runs until the call ends or pauses.
      *
-     * @return whether it has ended
-     * @throws io.clusterjar.lua.value.LuaError what it does not catch; then it has ended as well
-     * @throws ScriptStopped when the watch ends it; {@link Lua#reset()} makes the machine usable again
+     * @return true if the call has ended
+     * @throws io.clusterjar.lua.value.LuaError for an uncaught error, which also ends the call
+     * @throws ScriptStopped if the {@link Watch} aborts the script; call {@link Lua#reset()} before reusing the VM
      */
     public boolean proceed() {
         if (ended) {
@@ -41,7 +43,7 @@ public final class Execution {
             }
             if (done) {
                 results = on.results;
-                on.results = JavaCall.NOTHING; // they may be large, and the next call may not come for hours
+                on.results = JavaCall.NOTHING; // do not retain large results while the VM is idle
             }
             return done;
         } catch (RuntimeException | Error failed) {
@@ -55,7 +57,6 @@ public final class Execution {
         }
     }
 
-    /** What it has returned. */
     public @Nullable Object[] results() {
         return results.clone();
     }

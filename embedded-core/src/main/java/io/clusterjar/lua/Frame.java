@@ -7,32 +7,31 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a function of a script. A register is two places: what it holds, and, when that is {@link #NUMBER}, which
- * number; so arithmetic allocates nothing.
+ * The activation record of a Lua function. Registers are two parallel arrays: if the entry in {@link #refs} is
+ * {@link #NUMBER}, the value is in {@link #numbers}. Arithmetic therefore does not allocate.
  */
 final class Frame {
-    /** Stands in {@link #refs} for a number. */
     static final Object NUMBER = new Object();
 
     private static final LuaString N = LuaString.of("n");
     private static final @Nullable Object[] NO_VALUES = {};
 
-    /** Who called it, and so who gets what it returns. */
+    /** The origin of the call, which receives the results. */
     enum Caller {
         /** An instruction of {@link #below}. */
         CODE,
         /** {@code pcall}, called by an instruction of {@link #below}. */
         PCALL,
-        /** {@code xpcall} with {@link #handler}, likewise. */
+        /** {@code xpcall} with {@link #handler}, called by an instruction of {@link #below}. */
         XPCALL,
-        /** The machine for an instruction of {@link #below}, as it calls metamethods. */
+        /** The VM, on behalf of an instruction of {@link #below}, as for metamethods. */
         MACHINE,
-        /** A function of Java, which waits for it. */
+        /** A Java function. */
         JAVA
     }
 
     final Closure closure;
-    /** The function that runs below it on the same coroutine; null at the bottom. */
+    /** The calling frame in the same coroutine, or null. */
     final @Nullable Frame below;
 
     final Caller caller;
@@ -41,25 +40,24 @@ final class Frame {
     Object[] refs;
 
     double[] numbers;
-    /** The next instruction. */
     int pc;
-    /** The end of open results. */
+    /** The register after the last value of a variable-length result list. */
     int top;
-    /** Arguments beyond the named ones. */
+    /** Arguments beyond the named parameters. */
     @Nullable
     Object[] varargs = NO_VALUES;
-    /** Registers of this function that others share, the highest first. */
+    /** The open upvalues, highest register first. */
     @Nullable
     Upvalue open;
-    /** How many functions have given it their place by tail calls. */
+    /** The number of frames that tail calls have replaced. */
     int tailCalls;
 
-    /** How many functions of Java are between it and {@link #below}. */
+    /** The number of Java functions between this frame and {@link #below}. */
     int javaCalls;
 
     @Nullable
     Object handler;
-    /** {@link Coroutine#depth} and {@link Coroutine#nested} before it was called. */
+    /** {@link Coroutine#depth} and {@link Coroutine#nested} before the call. */
     int depth;
 
     int nested;
@@ -82,7 +80,7 @@ final class Frame {
     static void put(@Nullable Object[] refs, double[] numbers, int at, @Nullable Object value) {
         if (value instanceof Double number) {
             numbers[at] = number;
-            if (refs[at] != NUMBER) { // to look is cheaper than to write what the collector has to hear of
+            if (refs[at] != NUMBER) { // the read is cheaper than the GC write barrier
                 refs[at] = NUMBER;
             }
         } else {
@@ -99,7 +97,7 @@ final class Frame {
         put(refs, numbers, register, value);
     }
 
-    /** The value of an operand: a constant or a register. */
+    /** Returns the value of an RK operand, which is a register or a constant. */
     @Nullable
     Object operand(int operand) {
         return operand < 256
@@ -107,7 +105,7 @@ final class Frame {
                 : get(closure.code.constants, closure.code.numbers, operand - 256);
     }
 
-    /** Takes arguments from registers of its caller, or from anything that lies as they do. */
+    /** Copies arguments from arrays in register layout. */
     void arguments(@Nullable Object[] from, double[] fromNumbers, int at, int count) {
         Prototype prototype = closure.code.prototype;
         int named = Math.min(count, prototype.parameters());
@@ -134,7 +132,7 @@ final class Frame {
         }
     }
 
-    /** Makes room for registers up to {@code end}, not included. */
+    /** Grows the register arrays to at least {@code end} entries. */
     void reserve(int end) {
         if (end > refs.length) {
             int size = Math.max(end, refs.length * 2);
@@ -147,7 +145,7 @@ final class Frame {
         }
     }
 
-    /** The shared variable that is register {@code register}. */
+    /** Returns the open upvalue for a register, creating it if necessary ({@code luaF_findupval}). */
     Upvalue share(int register) {
         Upvalue above = null;
         Upvalue upvalue = open;
@@ -167,7 +165,7 @@ final class Frame {
         return shared;
     }
 
-    /** Registers from {@code from} on are its own no more: who shares them gets their values. */
+    /** Closes the upvalues of register {@code from} and above ({@code luaF_close}). */
     void close(int from) {
         while (open != null && open.at >= from) {
             Upvalue upvalue = open;
@@ -176,12 +174,11 @@ final class Frame {
         }
     }
 
-    /** The line of the instruction that runs. */
     int line() {
         return closure.code.prototype.lines()[Math.max(0, pc - 1)];
     }
 
-    /** As messages begin: {@code chunk:line: }. */
+    /** Returns the error message prefix {@code chunk:line: }. */
     String where() {
         return closure.code.prototype.chunk() + ":" + line() + ": ";
     }

@@ -10,11 +10,11 @@ import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs instructions. {@link #execute} is one loop over all frames of a coroutine: a function of a script that calls
- * another one, also by {@code pcall}, takes no stack of this thread. What is not plain is left to {@link Operations}.
+ * The bytecode interpreter ({@code lvm.c}). {@link #execute} is one loop over all frames of a coroutine, so calls
+ * between Lua functions, including {@code pcall}, do not use the Java stack. Slow paths are in {@link Operations}.
  */
 final class Interpreter {
-    /** How {@link #execute} came back. */
+    /** Results of {@link #execute}. */
     private static final int ENDED = 0;
 
     private static final int YIELDED = 1;
@@ -28,9 +28,9 @@ final class Interpreter {
         operations = lua.operations();
     }
 
-    // ---- from outside
+    // ---- entry points
 
-    /** Calls a value for a function of Java, which waits. */
+    /** Calls a value on behalf of a Java function. The call cannot pause. */
     @Nullable
     Object[] call(Coroutine on, @Nullable Object function, @Nullable Object[] arguments) {
         if (function instanceof JavaFunction java) {
@@ -55,7 +55,7 @@ final class Interpreter {
             int how = run(on, frame);
             assert how == ENDED;
             return on.results;
-        } catch (OutOfMemoryError full) { // nobody could be told: whoever catches it below finds his own frame
+        } catch (OutOfMemoryError full) { // recovery did not run; restore the frame for whichever caller catches this
             on.top = below;
             on.depth = depth;
             throw full;
@@ -74,7 +74,7 @@ final class Interpreter {
         frame.arguments(refs, numbers, 0, arguments.length);
     }
 
-    /** Calls a function that can pause; whether it has ended. */
+    /** Starts a call that can pause. Returns true if it has ended. */
     boolean begin(Coroutine on, Object function, @Nullable Object[] arguments) {
         if (!(function instanceof Closure closure)) {
             on.results = call(on, function, arguments);
@@ -84,7 +84,7 @@ final class Interpreter {
         return goOn(on);
     }
 
-    /** Goes on with a function that has paused; whether it has ended. */
+    /** Continues a paused call. Returns true if it has ended. */
     boolean goOn(Coroutine on) {
         lua.enter();
         try {
@@ -94,7 +94,7 @@ final class Interpreter {
         }
     }
 
-    /** Lets a coroutine run until it yields or ends; whether it has ended. */
+    /** Runs a coroutine until it yields or ends. Returns true if it has ended. */
     boolean resume(Coroutine coroutine, @Nullable Object[] arguments) {
         Object function = coroutine.function;
         if (function != null) {
@@ -113,15 +113,14 @@ final class Interpreter {
     }
 
     /**
-     * Where a condition leads that is followed by the jump at {@code pc}. A jump back is left to that instruction, which
-     * counts it: a loop of nothing else would never pause.
+     * Returns the next pc for a test whose jump at {@code pc} is taken. A backward jump is left to the JMP instruction,
+     * which counts a step; otherwise such a loop would never pause.
      */
     private static int jump(int[] code, int pc) {
         int distance = Opcode.sbx(code[pc]);
         return distance < 0 ? pc : pc + 1 + distance;
     }
 
-    // ---- frames
 
     private Frame push(Coroutine on, Closure closure, Frame.Caller caller) {
         int depth = on.depth + (caller == Frame.Caller.CODE || caller == Frame.Caller.MACHINE ? 1 : 2);
@@ -136,7 +135,7 @@ final class Interpreter {
         return frame;
     }
 
-    /** The frames that {@code entry} is the lowest of run; all of them when it is null. */
+    /** Executes with error recovery. Errors unwind down to {@code entry}, or through all frames if it is null. */
     private int run(Coroutine on, @Nullable Frame entry) {
         while (true) {
             try {
@@ -151,7 +150,7 @@ final class Interpreter {
         }
     }
 
-    /** Finds who catches an error, and lets him go on; throws it when nobody does. */
+    /** Unwinds to the nearest protected call and sets its results. Rethrows the error if there is none. */
     private void recover(Coroutine on, @Nullable Frame entry, LuaError raised) {
         Frame frame = on.top;
         if (frame != null && raised.place() == null) {
@@ -173,7 +172,7 @@ final class Interpreter {
                 if (frame.caller == Frame.Caller.PCALL) {
                     try {
                         values = lua.caught(value);
-                    } catch (LuaError again) { // a function that the error itself has for being looked at
+                    } catch (LuaError again) { // raised by a metamethod of the error value
                         recover(on, entry, again);
                         return;
                     }
@@ -181,7 +180,7 @@ final class Interpreter {
                 results(frame.below, values);
                 return;
             }
-            if (entry != null && frame.below == entry.below) { // that frame, or one that it has called last
+            if (entry != null && frame.below == entry.below) { // the entry frame, or its replacement after a tail call
                 break;
             }
             frame = frame.below;
@@ -189,9 +188,8 @@ final class Interpreter {
         throw error;
     }
 
-    // ---- results
 
-    /** Gives values to the call that {@code frame} is in. */
+    /** Stores values as the results of the frame's current call instruction. */
     private static void results(Frame frame, @Nullable Object[] values) {
         int to = wanted(frame, values.length);
         int a = Opcode.a(frame.closure.code.instructions[frame.pc - 1]);
@@ -200,7 +198,7 @@ final class Interpreter {
         }
     }
 
-    /** How many values the call wants that {@code frame} is in; makes room for them. */
+    /** Returns the number of results that the frame's current call expects, and reserves registers for them. */
     private static int wanted(Frame frame, int given) {
         int instruction = frame.closure.code.instructions[frame.pc - 1];
         int wanted = Opcode.c(instruction) - 1;
@@ -226,7 +224,7 @@ final class Interpreter {
         }
     }
 
-    /** A function of a script has returned: gives its results to who has called it; whether that was Java. */
+    /** Pops a frame and passes its results to the caller. Returns true if the caller is Java code. */
     private boolean returned(Coroutine on, Frame frame, int at, int count) {
         if (frame.open != null) {
             frame.close(0);
@@ -256,11 +254,8 @@ final class Interpreter {
         return false;
     }
 
-    // ---- calls
 
-    /**
-     * The instruction before {@code frame.pc} calls what lies in {@code a}, no function of a script. Whether it yields.
-     */
+    /** Calls register {@code a}, which is not a Lua closure. Returns true if the call yields. */
     private boolean callOther(Coroutine on, Frame frame, int a, int count) {
         Object function = frame.get(a);
         if (!(function instanceof JavaFunction java)) {
@@ -283,7 +278,7 @@ final class Interpreter {
         }
         BaseLibrary base = lua.base();
         boolean hasRoom =
-                on.allNested() + 1 < Lua.MAX_NESTED; // if not, it is the function that says so, and catches it
+                on.allNested() + 1 < Lua.MAX_NESTED; // otherwise the Java pcall raises and catches the overflow
         if (java == base.protectedCall && hasRoom && count > 0 && frame.refs[a + 1] instanceof Closure closure) {
             on.nested++;
             push(on, closure, Frame.Caller.PCALL).arguments(frame.refs, frame.numbers, a + 2, count - 1);
@@ -337,13 +332,13 @@ final class Interpreter {
         on.top = next;
     }
 
-    /** The generator of a loop is asked for the next values; whether there are any. */
+    /** Calls the iterator of a generic {@code for}. Returns false at the end of the loop. */
     private boolean next(Frame frame, int a, int count) {
         @Nullable Object[] refs = frame.refs;
         @Nullable Object[] values;
         if (refs[a] instanceof JavaFunction java) {
             Coroutine on = lua.running();
-            lua.nest(on); // nobody yields from here
+            lua.nest(on); // an iterator cannot yield
             if (java == lua.base().next && refs[a + 1] instanceof LuaTable table) { // pairs(t)
                 on.nested--;
                 return nextPair(frame, table, a, count);
@@ -353,8 +348,8 @@ final class Interpreter {
         } else {
             if (!(refs[a] instanceof Closure)) {
                 Coroutine on = lua.running();
-                lua.nest(on); // too many calls are told before what can't be called
-                operations.callHandler(frame.get(a), a + 3); // named after the place that it is called from
+                lua.nest(on); // a stack overflow takes precedence over a type error
+                operations.callHandler(frame.get(a), a + 3); // the error names the register that Lua calls from
                 on.nested--;
             }
             values = lua.invoke(frame.get(a), frame.get(a + 1), frame.get(a + 2));
@@ -370,7 +365,7 @@ final class Interpreter {
         return true;
     }
 
-    /** The next key and value of a table; where that key lies is kept beside the table, in its number. */
+    /** Advances a {@code pairs} loop. The key's slot is cached in the unused number of the table's register. */
     private static boolean nextPair(Frame frame, LuaTable table, int a, int count) {
         @Nullable Object[] refs = frame.refs;
         double[] numbers = frame.numbers;
@@ -399,7 +394,7 @@ final class Interpreter {
         return true;
     }
 
-    // ---- instructions that are not worth a place in the loop
+    // ---- instructions kept out of the main loop
 
     private void prepareLoop(Frame frame, int a) {
         String[] names = {"initial", "limit", "step"};
@@ -460,9 +455,8 @@ final class Interpreter {
         };
     }
 
-    // ---- the loop
 
-    /** Runs the uppermost frame, and whatever it calls and returns to, until {@link #ENDED} and so on. */
+    /** Runs the top frame and its callees and callers. Returns {@link #ENDED}, {@link #YIELDED} or {@link #PAUSED}. */
     private int execute(Coroutine on) {
         Lua machine = lua;
         frames:

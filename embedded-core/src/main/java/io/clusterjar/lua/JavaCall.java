@@ -5,12 +5,12 @@ import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
-/** A call of a function of Java: its arguments lie in registers of the caller. */
+/** A call to a Java function. The arguments are read directly from the caller's registers. */
 final class JavaCall extends LuaCall {
     static final @Nullable Object[] NOTHING = {};
 
     final Lua lua;
-    /** The function of a script that has called it; null when another function of Java has. */
+    /** The calling Lua frame, or null if a Java function made the call. */
     private final @Nullable Frame caller;
 
     private final @Nullable Object[] refs;
@@ -18,7 +18,7 @@ final class JavaCall extends LuaCall {
     private final int at;
     private final int count;
 
-    /** One result, when there are not {@link #results}. */
+    /** The result if {@link #single} is set, in register layout with {@link #number}. */
     @Nullable
     Object result = Frame.NUMBER;
 
@@ -26,7 +26,7 @@ final class JavaCall extends LuaCall {
 
     @Nullable
     Object[] results = NOTHING;
-    /** Whether there is exactly one result. */
+    /** True if the result is in {@link #result} instead of {@link #results}. */
     boolean single;
 
     JavaCall(Lua lua, @Nullable Frame caller, @Nullable Object[] refs, double[] numbers, int at, int count) {
@@ -71,7 +71,7 @@ final class JavaCall extends LuaCall {
         number = value;
     }
 
-    /** All results as values. */
+    /** Returns all results, boxed. */
     @Nullable
     Object[] all() {
         return single ? new Object[] {result == Frame.NUMBER ? (Object) number : result} : results;

@@ -1,16 +1,16 @@
 package io.clusterjar.lua;
 
-/** Hears of each line of a script before it runs, as a debugger does. Asked on the machine's thread. */
+/** A line hook for debuggers. Called on the VM's thread. */
 public interface LineListener {
     /**
-     * A line is about to run: where a function begins, where another line does, and after each jump back.
+     * Called on function entry, at each new line and after each backward jump.
      *
-     * @param chunk the name of the source as it stands in messages
-     * @param possible whether the machine can pause here: not within a function that a function of Java has called
-     * @return whether it pauses before that line; without effect when that is not possible
+     * @param chunk the source name used in messages
+     * @param possible false within a callback from Java, where the VM cannot pause
+     * @return true to pause before the line; ignored if the VM cannot pause
      */
     boolean pausesBefore(String chunk, int line, boolean possible);
 
-    /** The script goes on with the line that it has paused before. To let that line fail, throw its error. */
+    /** Called when the script resumes at the paused line. An error thrown here is raised at that line. */
     void goesOn();
 }

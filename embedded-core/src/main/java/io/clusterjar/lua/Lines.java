@@ -5,46 +5,46 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a listener of each line before it runs. Of a function that is watched the machine does not read the
- * instructions themselves but an array of {@link Opcode#LINE}, in which only the next instruction is shown, once the
- * listener has heard of it. So functions that nobody watches pay nothing.
+ * Calls a {@link LineListener} before each line. A hooked function executes an array filled with {@link Opcode#LINE}.
+ * After the hook has run, only the next real instruction is patched in. Functions without a hook therefore have no
+ * overhead.
  */
 final class Lines {
     private static final int[] NOTHING = {};
 
     private final LineListener listener;
-    /** Where the instruction is shown that runs, and the words that belong to it. */
+    /** The array and range that currently hold a real instruction. */
     private int[] shownIn = NOTHING;
 
     private int shownFrom;
     private int shownTo;
-    /** The last instruction that was looked at, and the function that it belongs to. */
+    /** The frame and pc of the previous instruction. */
     private @Nullable Frame frame;
 
     private int at;
-    /** The call that has paused before a line, of which the listener need not hear again. */
+    /** The frame that is paused before a line. That line is not reported again. */
     private @Nullable Frame paused;
 
     Lines(LineListener listener) {
         this.listener = listener;
     }
 
-    /** What the machine reads of a function that is watched. */
+    /** Returns the initial code array of a hooked function. */
     static int[] hidden(int length) {
         int[] hidden = new int[length];
         Arrays.fill(hidden, Opcode.LINE);
         return hidden;
     }
 
-    /** The instruction at {@code pc} comes next: shows it, unless the machine pauses before it. */
+    /** Runs the hook for the instruction at {@code pc}. Returns true to pause; otherwise patches the instruction in. */
     boolean pauseBefore(Frame next, int pc, boolean possible) {
         Code code = next.closure.code;
         int[] lines = code.prototype.lines();
-        int before = next == frame ? at : next.pc - 1; // it goes on where it has called another one
+        int before = next == frame ? at : next.pc - 1; // after a return, the previous instruction is the call
         boolean begins = pc == 0 || pc <= before || lines[pc] != lines[before];
         frame = next;
         at = pc;
-        next.pc = pc + 1; // where errors happen
+        next.pc = pc + 1; // for the position of errors
         if (next == paused) {
             paused = null;
             listener.goesOn();
@@ -65,7 +65,7 @@ final class Lines {
         System.arraycopy(code.instructions, pc, shownIn, pc, shownTo - pc);
     }
 
-    /** How many of the words after an instruction the loop reads together with it. */
+    /** Returns the number of following words that the interpreter reads as part of the instruction. */
     private static int wordsAfter(int instruction) {
         int opcode = Opcode.of(instruction);
         boolean takesNext = Opcode.isTest(opcode)

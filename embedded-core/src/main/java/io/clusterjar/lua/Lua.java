@@ -15,20 +15,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine for scripts: compiles, calls, and watches what they take. It begins without any function; libraries are
- * tables that the owner puts among its {@link #globals()}. Single-threaded.
+ * A Lua VM that compiles and runs scripts under time and memory limits. It starts with no functions; the host adds
+ * library tables to {@link #globals()}. Not thread-safe.
  */
 public final class Lua {
-    /** After so many jumps back and calls the watch is asked. */
+    /** Backward jumps and calls between polls of the {@link Watch}. */
     private static final int STEPS = 10_000;
-    /** After so many bytes it is asked whether there are more. */
+    /** Bytes allocated between memory checks. */
     private static final long CLAIM_BYTES = 1 << 20;
-    /** How many calls may lie within each other; in Lua that is more by some when it has happened before. */
+    /** Maximum call depth. The reference implementation allows slightly more after a previous overflow. */
     static final int MAX_DEPTH = 16_384;
-    /** How many calls by functions of Java, and by the machine itself, may. */
+    /** Maximum nesting of calls made by Java functions or the VM ({@code LUAI_MAXCCALLS}). */
     static final int MAX_NESTED = 200;
 
-    /** What becomes of an error that the handling of another one ends in. */
+    /** The error value when error handling itself fails. */
     static final LuaString ERROR_IN_HANDLING = LuaString.of("error in error handling");
 
     private final LuaTable globals = new LuaTable();
@@ -43,64 +43,60 @@ public final class Lua {
     private @Nullable LuaTable stringMetatable;
     private @Nullable Function<@Nullable Object, @Nullable Object[]> caught;
     private Coroutine running = main;
-    /** How many times the interpreter stands on the stack of this thread. */
+    /** The number of interpreter loops on the Java stack. The VM can pause only when it is 1. */
     private int interpreters;
 
     int steps = STEPS;
-    /** Whether the watch is to be asked again, for it was asked last where the machine can't pause. */
+    /** True if the last poll came where the VM could not pause, so it must be repeated. */
     private boolean isPauseDue;
 
     private long claimed;
 
-    /** A machine without globals. */
     public Lua() {
         reset();
     }
 
-    /** Asks {@code newWatch} from now on. */
     public void watch(Watch newWatch) {
         watch = newWatch;
     }
 
-    /** Tells {@code listener} of the lines of all that is compiled from now on. */
+    /** Installs a line hook for all functions compiled from now on. */
     public void listen(LineListener listener) {
         lines = new Lines(listener);
     }
 
-    /** What scripts see by names that are no variables of theirs. */
     public LuaTable globals() {
         return globals;
     }
 
-    /** The functions of chapter 5.1 of the manual, by their names. */
+    /** Returns a new table with the basic functions. */
     public LuaTable baseFunctions() {
         return base.open();
     }
 
-    /** The functions of {@code coroutine}, by their names. */
+    /** Returns a new table with the {@code coroutine} library. */
     public LuaTable coroutineFunctions() {
         return coroutines.open();
     }
 
-    /** The metatable of all strings, or null. */
+    /** Returns the metatable shared by all strings, or null. */
     public @Nullable LuaTable stringMetatable() {
         return stringMetatable;
     }
 
-    /** Gives all strings a metatable. */
     public void stringMetatable(@Nullable LuaTable table) {
         stringMetatable = table;
     }
 
     /**
-     * Lets {@code pcall} be one that an owner has made: it returns what {@code results} gives for an error, instead of
-     * false and the error, and does not ask for an argument before it calls it.
+     * Customises {@code pcall}, as Redis does. On an error it returns the values from {@code results}, and it does not
+     * check for a missing argument before the call.
      */
     public void caught(Function<@Nullable Object, @Nullable Object[]> results) {
         caught = results;
     }
 
-    /** What {@code pcall} returns for an error. */
+    /** Returns the results of {@code pcall} for an error. */
     @Nullable
     Object[] caught(@Nullable Object error) {
         return caught == null ? new Object[] {false, error} : caught.apply(error);
@@ -110,25 +106,24 @@ public final class Lua {
         return caught != null;
     }
 
-    /** {@code table[key]} as a script sees it: a metatable may have a function for it, which runs at once. */
+    /** Returns {@code table[key]}, calling an {@code __index} metamethod if necessary. */
     public @Nullable Object index(LuaTable table, Object key) {
         return operations.index(table, key, Operations.NOWHERE);
     }
 
-    // ---- compiling and calling
 
     /**
      * Compiles a chunk.
      *
-     * @param name {@code @file}, {@code =name}, or the source itself; it stands in messages
-     * @throws LuaError when it is not Lua
+     * @param name the chunk name for messages: {@code @file}, {@code =name} or the source text
+     * @throws LuaError for a syntax error
      */
     public LuaFunction load(LuaString name, LuaString source) {
         claim(16L * source.length());
         return function(name, Parser.compile(name, source, running.allNested()));
     }
 
-    /** Compiles a chunk that comes in pieces, as they are needed; after the last one an empty one. */
+    /** Compiles a chunk that is supplied piece by piece. An empty piece ends it. */
     LuaFunction load(LuaString name, Supplier<LuaString> pieces) {
         Supplier<byte[]> claimed = () -> {
             LuaString piece = pieces.get();
@@ -142,7 +137,7 @@ public final class Lua {
         return new Closure(new Code(compiled, name, lines != null), globals);
     }
 
-    /** Lets a function of a script see other globals. */
+    /** Sets the environment of a Lua function, like {@code setfenv}. */
     public void globals(LuaFunction function, LuaTable table) {
         if (function instanceof Closure closure) {
             closure.globals = table;
@@ -150,21 +145,16 @@ public final class Lua {
     }
 
     /**
-     * Calls a function and waits for its end.
+     * Runs a function to completion.
      *
-     * @throws LuaError what it does not catch
-     * @throws ScriptStopped when the watch ends it
+     * @throws LuaError for an uncaught error
+     * @throws ScriptStopped if the {@link Watch} aborts the script
      */
     public @Nullable Object[] call(LuaFunction function, @Nullable Object... arguments) {
         return invoke(function, arguments);
     }
 
-    /**
-     * Calls a function while an {@link Execution} is paused, which is as it was when this returns or throws.
-     *
-     * @throws LuaError what it does not catch
-     * @throws ScriptStopped when the watch ends it
-     */
+    /** Like {@link #call}, but for use while an {@link Execution} is paused. The paused execution is unaffected. */
     public @Nullable Object[] callWhilePaused(LuaFunction function, @Nullable Object... arguments) {
         Coroutine paused = running;
         Coroutine visitor = new Coroutine(null);
@@ -178,18 +168,18 @@ public final class Lua {
         }
     }
 
-    /** A call that can be paused, see {@link Watch#pauses}. It begins with {@link Execution#proceed()}. */
+    /** Creates a call that {@link Watch#pauses} can pause. {@link Execution#proceed()} starts it. */
     public Execution start(LuaFunction function, @Nullable Object... arguments) {
         return new Execution(this, function, arguments);
     }
 
-    /** The source and the line that run, as a {@link LuaError} has them: for the owner, when it has been stopped. */
+    /** Returns the current source and line, for reporting an aborted script. */
     public LuaError.Place place() {
         Frame frame = running.top;
         return frame == null ? LuaError.IN_JAVA : new LuaError.Place(frame.closure.code.source, frame.line());
     }
 
-    /** The functions of scripts that run, the innermost first: for the owner, while the machine is paused. */
+    /** Returns the Lua call stack of a paused VM, innermost first. */
     public List<StackLevel> stack() {
         List<StackLevel> levels = new ArrayList<>();
         Frame above = null;
@@ -200,7 +190,7 @@ public final class Lua {
         return levels;
     }
 
-    /** Forgets whatever was running: for the owner, when it has been stopped. */
+    /** Discards all execution state, after a script was aborted. */
     public void reset() {
         running = main;
         main.status = Coroutine.Status.RUNNING;
@@ -215,7 +205,6 @@ public final class Lua {
         isPauseDue = false;
     }
 
-    // ---- for those who belong to it
 
     Operations operations() {
         return operations;
@@ -245,7 +234,7 @@ public final class Lua {
         running = coroutine;
     }
 
-    /** The interpreter begins once more on the stack of this thread. */
+    /** Records a nested entry into the interpreter loop. */
     void enter() {
         if (++interpreters > 2 * MAX_NESTED) {
             interpreters--;
@@ -257,7 +246,7 @@ public final class Lua {
         interpreters--;
     }
 
-    /** Calls any value. */
+    /** Calls any value, honouring {@code __call}. */
     @Nullable
     Object[] invoke(@Nullable Object function, @Nullable Object... arguments) {
         spend(1);
@@ -275,7 +264,7 @@ public final class Lua {
         }
     }
 
-    /** Counts a call that is not one of the script's own. What handles the error of too many has some more. */
+    /** Counts a call made by Java code or the VM. The handler of the resulting overflow error gets some extra depth. */
     void nest(Coroutine on) {
         int nested = on.allNested() + 1;
         if (nested == MAX_NESTED) {
@@ -286,7 +275,7 @@ public final class Lua {
         on.nested++;
     }
 
-    /** Calls a function of Java; it is no matter who has called it. */
+    /** Calls a Java function with boxed arguments. */
     @Nullable
     Object[] invokeJava(JavaFunction function, @Nullable Object[] arguments) {
         @Nullable Object[] refs = new Object[arguments.length];
@@ -296,7 +285,7 @@ public final class Lua {
         }
         int javaCalls = running.javaCalls;
         boolean inJava = javaCalls > 0;
-        Frame caller = inJava ? null : running.top; // an instruction calls the function of a metatable
+        Frame caller = inJava ? null : running.top; // an instruction is calling a metamethod
         JavaCall call = new JavaCall(this, caller, refs, numbers, 0, arguments.length);
         running.javaCalls = javaCalls + 1;
         try {
@@ -331,7 +320,7 @@ public final class Lua {
         }
     }
 
-    /** The steps are over: asks whether to pause. */
+    /** Polls the {@link Watch} when the step budget is used up. Returns true to pause. */
     boolean pauses() {
         steps = STEPS;
         boolean possible = interpreters == 1;
@@ -344,8 +333,8 @@ public final class Lua {
     }
 
     /**
-     * What an instruction has called is done, where nothing can pause: if its time ran out there, the next jump or call
-     * asks. Else a loop that spends its time so would never pause.
+     * Called when an unpausable callee returns. If a poll was missed there, forces one at the next jump or call.
+     * Otherwise a loop that spends its time in such callees would never pause.
      */
     void returned() {
         if (isPauseDue && interpreters == 1) {
@@ -354,16 +343,16 @@ public final class Lua {
         }
     }
 
-    /** The instruction at {@code pc} of somebody who is watched comes next: whether the machine pauses before it. */
+    /** Runs the line hook for the instruction at {@code pc}. Returns true to pause. */
     boolean pausesBefore(Frame frame, int pc) {
         return Objects.requireNonNull(lines).pauseBefore(frame, pc, interpreters == 1);
     }
 
-    /** Where the function stands that is {@code level} calls below the function of Java that runs now. */
+    /** Returns the position prefix for a stack level, counted from the running Java function ({@code luaL_where}). */
     String where(int level) {
         int left = level - running.javaCalls;
         if (left < 0) {
-            return ""; // a function of Java
+            return ""; // a Java function has no position
         }
         for (Frame frame = running.top; frame != null; frame = frame.below) {
             if (left == 0) {

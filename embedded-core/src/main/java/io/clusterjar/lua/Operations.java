@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** What operators do when it is not plain: strings as numbers, metatables, and what is wrong with an operand. */
+/** The slow paths of operators: coercions, metamethods and type errors. */
 final class Operations {
     private static final int MAX_LOOPS = 100;
     private static final long FIRST_ADDRESS = 0x7f5a_0000_0000L;
@@ -35,11 +35,11 @@ final class Operations {
         LuaString.of("__pow")
     };
 
-    /** No register: the operand is a constant or lies nowhere. */
+    /** Marks an operand that is a constant or otherwise not in a register. */
     static final int NOWHERE = -1;
 
     private final Lua lua;
-    /** What {@code tostring} has told of objects that are still there. Each is equal only to itself. */
+    /** The addresses that {@code tostring} has assigned to live objects. The keys compare by identity. */
     private final Map<Object, Long> addresses = new WeakHashMap<>();
 
     private long nextAddress = FIRST_ADDRESS;
@@ -66,16 +66,15 @@ final class Operations {
         return results.length == 0 ? null : results[0];
     }
 
-    // ---- what is wrong
 
-    /** An error that begins with where the script is, unless a function of Java runs. */
+    /** Returns an error prefixed with the script position, unless a Java function is running. */
     LuaError error(String message) {
         Coroutine running = lua.running();
         Frame frame = running.top;
         return new LuaError(frame == null || running.javaCalls > 0 ? message : frame.where() + message);
     }
 
-    /** {@code attempt to index local 'x' (a nil value)}. */
+    /** Returns an error such as {@code attempt to index local 'x' (a nil value)}. */
     private LuaError typeError(@Nullable Object value, int register, String doing) {
         Frame frame = lua.running().top;
         VariableNames names = register < 0 || frame == null ? null : VariableNames.of(frame, register);
@@ -91,9 +90,8 @@ final class Operations {
         return operand < Opcode.CONSTANT ? operand : NOWHERE;
     }
 
-    // ---- tables
 
-    /** {@code object[key]}; {@code register} is where the object lies. */
+    /** Returns {@code object[key]}. {@code register} holds the object and is used for error messages. */
     @Nullable
     Object index(@Nullable Object object, @Nullable Object key, int register) {
         Object in = object;
@@ -122,7 +120,7 @@ final class Operations {
         throw error("loop in gettable");
     }
 
-    /** {@code object[key] = value}. */
+    /** Assigns {@code object[key] = value}. */
     void setIndex(@Nullable Object object, @Nullable Object key, @Nullable Object value, int register) {
         Object in = object;
         for (int loop = 0; loop < MAX_LOOPS; loop++) {
@@ -168,7 +166,6 @@ final class Operations {
         return place;
     }
 
-    // ---- arithmetic
 
     static @Nullable Double number(@Nullable Object value) {
         if (value instanceof Double number) {
@@ -177,7 +174,7 @@ final class Operations {
         return value instanceof LuaString string ? LuaNumbers.parse(string) : null;
     }
 
-    /** The value of an instruction from {@link Opcode#ADD} to {@link Opcode#POW} whose operands are not two numbers. */
+    /** Evaluates {@link Opcode#ADD} to {@link Opcode#POW} when an operand is not a number. */
     @Nullable
     Object arithmetic(Frame frame, int instruction) {
         int opcode = Opcode.of(instruction);
@@ -240,7 +237,6 @@ final class Operations {
         return first(handler, value, null);
     }
 
-    // ---- comparisons
 
     static boolean isTrue(@Nullable Object value) {
         return value != null && value != Boolean.FALSE;
@@ -310,14 +306,13 @@ final class Operations {
         String x = LuaType.of(a).toString();
         String y = LuaType.of(b).toString();
         return error(
-                x.charAt(2) == y.charAt(2) // as the reference tells types apart
+                x.charAt(2) == y.charAt(2) // luaG_ordererror compares only this character
                         ? "attempt to compare two " + x + " values"
                         : "attempt to compare " + x + " with " + y);
     }
 
-    // ---- strings
 
-    /** Joins registers {@code from} to {@code to}, from the right. */
+    /** Concatenates registers {@code from} to {@code to}, from right to left. */
     @Nullable
     Object concat(Frame frame, int from, int to) {
         Object right = frame.get(to);
@@ -379,19 +374,19 @@ final class Operations {
         return LuaString.of(bytes);
     }
 
-    /** As {@code tostring} gives it, without asking a metatable. */
+    /** Converts like {@code tostring}, ignoring {@code __tostring}. */
     LuaString text(@Nullable Object value) {
         if (isText(value)) {
             return plainText(value);
         } else if (value instanceof Boolean || value == null) {
             return LuaString.of(value == null ? "nil" : value.toString());
         } else if (value.equals(LuaPointer.NULL)) {
-            return LuaString.of("userdata: (nil)"); // as C prints it, which scripts compare cjson.null with
+            return LuaString.of("userdata: (nil)"); // the output of C, which scripts use to recognise cjson.null
         }
         return LuaString.of(LuaType.of(value) + ": 0x" + Long.toHexString(address(value)));
     }
 
-    /** A number that is this object's alone, as addresses are, but the same in every run. */
+    /** Returns a unique fake address that is the same in every run. */
     private long address(Object object) {
         Long known = addresses.get(object);
         if (known == null) {
@@ -402,9 +397,8 @@ final class Operations {
         return known;
     }
 
-    // ---- calls
 
-    /** What is called when a value that is no function is. */
+    /** Returns the {@code __call} metamethod of a value, or throws a type error. */
     Object callHandler(@Nullable Object value, int register) {
         Object handler = event(value, CALL);
         if (!(handler instanceof LuaFunction)) {

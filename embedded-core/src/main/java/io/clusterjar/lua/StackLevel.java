@@ -7,21 +7,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function of a script that runs, as a debugger shows it.
+ * A stack frame as a debugger shows it.
  *
- * @param chunk the name of its source as it stands in messages
- * @param line the line that runs, or comes next
- * @param name what it was called by, null when that was no name
- * @param variables its local variables, in the order in which they began
+ * @param chunk the source name used in messages
+ * @param line the current or next line
+ * @param name the name under which the function was called, or null
+ * @param variables the active locals in declaration order
  */
 public record StackLevel(String chunk, int line, @Nullable String name, List<Variable> variables) {
-    /** A local variable. */
     public record Variable(String name, @Nullable Object value) {}
 
-    /** Of a function that is paused; {@code innermost} is the one that goes on. */
+    /** Describes a frame of a paused script. */
     static StackLevel of(Frame frame, boolean innermost) {
         Prototype function = frame.closure.code.prototype;
-        int pc = innermost ? frame.pc : frame.pc - 1; // the others are in a call
+        int pc = innermost ? frame.pc : frame.pc - 1; // outer frames are still in their call instruction
         List<Variable> variables = new ArrayList<>();
         LuaString name = function.localName(0, pc);
         while (name != null) {

@@ -3,8 +3,7 @@ package io.clusterjar.lua;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A variable that functions share. While the function that it is a local of runs, it is that function's register;
- * afterwards it has a place of its own.
+ * A captured variable. While open, it refers to a register of the declaring frame. Once closed, it has its own storage.
  */
 final class Upvalue {
     @Nullable
@@ -12,7 +11,7 @@ final class Upvalue {
 
     double[] numbers;
     int at;
-    /** The next one of the same frame that is still a register: one that lies lower. */
+    /** The frame's next open upvalue, in descending register order. */
     @Nullable
     Upvalue next;
 
@@ -23,7 +22,7 @@ final class Upvalue {
         this.next = next;
     }
 
-    /** One that is no register of anybody. */
+    /** Creates a closed upvalue. */
     Upvalue(@Nullable Object value) {
         refs = new Object[1];
         numbers = new double[1];

@@ -6,18 +6,18 @@ import io.clusterjar.lua.value.LuaString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a script calls a value that lies in a register: the local variable that it is, or where it was read from, found
- * by following the code up to there. So messages can say {@code attempt to index field 'x' (a nil value)}.
+ * The source name of a value in a register, for messages such as {@code attempt to index field 'x' (a nil value)}. It
+ * is a local variable, or is found by symbolic execution, like {@code getobjname}.
  */
 record VariableNames(String kind, String name) {
     private static final String UNKNOWN = "?";
 
-    /** The name of what register {@code register} holds; null when it has none. */
+    /** Returns the name of the value in a register, or null. */
     static @Nullable VariableNames of(Frame frame, int register) {
         return of(frame.closure.code.prototype, frame.pc - 1, register);
     }
 
-    /** What the function is called that {@code frame} calls now; null when it is called by no name. */
+    /** Returns the name of the function that the frame is calling, or null. */
     static @Nullable VariableNames ofCalled(Frame frame) {
         int instruction = frame.closure.code.instructions[frame.pc - 1];
         return switch (Opcode.of(instruction)) {
@@ -51,13 +51,16 @@ record VariableNames(String kind, String name) {
                 : UNKNOWN;
     }
 
-    /** As C sees a text. */
+    /** Truncates at the first NUL, like a C string. */
     static String untilZero(String text) {
         int zero = text.indexOf(0);
         return zero < 0 ? text : text.substring(0, zero);
     }
 
-    /** The last instruction before {@code end} that has set {@code register}; the final return when none has. */
+    /**
+     * Returns the index of the last instruction before {@code end} that wrote the register, or of the final return if
+     * none did.
+     */
     private static int setter(Prototype function, int end, int register) {
         int[] code = function.code();
         int last = code.length - 1;

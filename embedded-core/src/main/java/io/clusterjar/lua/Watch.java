@@ -1,8 +1,8 @@
 package io.clusterjar.lua;
 
-/** Who watches over scripts: whether they go on, and what memory they may have. Asked on the machine's thread. */
+/** Controls the run time and memory of scripts. Called on the VM's thread. */
 public interface Watch {
-    /** Lets scripts run and take what they want. */
+    /** Imposes no limits. */
     Watch NONE = new Watch() {
         @Override
         public boolean pauses(boolean possible) {
@@ -16,14 +16,13 @@ public interface Watch {
     };
 
     /**
-     * Asked now and then while a script runs, after some thousand instructions. To end the script for good, throw
-     * {@link ScriptStopped}: no {@code pcall} catches it.
+     * Polled every few thousand steps. Throw {@link ScriptStopped} to abort the script.
      *
-     * @param possible whether it can pause here: not within a function that a function of Java has called
-     * @return whether it pauses now; without effect when that is not possible
+     * @param possible false within a callback from Java, where the VM cannot pause
+     * @return true to pause; ignored if the VM cannot pause
      */
     boolean pauses(boolean possible);
 
-    /** Whether there is memory for so many bytes. Asked for what is large. */
+    /** Returns true if the script may allocate {@code bytes}. Small allocations are checked in batches. */
     boolean lends(long bytes);
 }

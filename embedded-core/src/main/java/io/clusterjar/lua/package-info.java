@@ -1,6 +1,9 @@
 /**
- * A machine that runs Lua 5.1: its frames lie on the heap, so a script can be paused between two instructions and go on
- * later, and no depth of calls reaches the end of a thread's stack. Knows nothing of Redis.
+ * A Lua 5.1 virtual machine. {@link Lua} compiles and calls functions, {@link Execution} runs one in slices, and
+ * {@link Watch} limits its time and memory.
+ *
+ * <p>Call frames are on the heap, so a script can pause between instructions and Lua recursion does not use the Java
+ * stack. Does not depend on the Redis engine.
  */
 @NullMarked
 package io.clusterjar.lua;

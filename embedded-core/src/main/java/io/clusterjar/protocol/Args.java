@@ -3,13 +3,14 @@ package io.clusterjar.protocol;
 import java.util.Arrays;
 
 /**
- * The words of one request, as views on the buffer they arrived in: nothing is copied until a command stores it.
+ * The arguments of one request, including the command name, as views on the receive buffer. Nothing is copied until a
+ * command stores it.
  *
- * <p>An instance is reused from request to request; {@link #detach()} gives a copy that may be kept.
+ * <p>Instances are reused between requests. Use {@link #detach()} to retain one.
  */
 public final class Args {
     private static final int FIRST_WORDS = 8;
-    /** Room for so many words is kept between requests. */
+    /** The largest capacity that is retained between requests. */
     private static final int KEPT_WORDS = 1024;
 
     private byte[] buffer;
@@ -17,14 +18,12 @@ public final class Args {
     private int[] lengths;
     private int count;
 
-    /** An empty request. */
     public Args() {
         buffer = new byte[0];
         offsets = new int[FIRST_WORDS];
         lengths = new int[FIRST_WORDS];
     }
 
-    /** A request made of the given words. */
     public static Args of(byte[]... words) {
         Args args = new Args();
         int total = 0;
@@ -41,7 +40,7 @@ public final class Args {
         return args;
     }
 
-    /** Starts a new request whose words lie in {@code buffer}. */
+    /** Starts a new request whose arguments are in {@code buffer}. */
     public void reset(byte[] buffer) {
         if (this.buffer != buffer) {
             this.buffer = buffer;
@@ -50,8 +49,7 @@ public final class Args {
     }
 
     /**
-     * Forgets the request, which may have been long, while the next may not come for hours; what that will lie in is
-     * {@code buffer}.
+     * Resets to {@code buffer} and releases oversized arrays, because the connection may now be idle for a long time.
      */
     void letGo(byte[] buffer) {
         reset(buffer);
@@ -61,7 +59,6 @@ public final class Args {
         }
     }
 
-    /** Adds the word at {@code offset}. */
     public void add(int offset, int length) {
         if (count == offsets.length) {
             offsets = Arrays.copyOf(offsets, count * 2);
@@ -71,7 +68,7 @@ public final class Args {
         lengths[count++] = length;
     }
 
-    /** Moves all words to another buffer that holds the same bytes, {@code shift} bytes further on. */
+    /** Points the arguments at another buffer that holds the same bytes, displaced by {@code shift}. */
     public void rebase(byte[] buffer, int shift) {
         this.buffer = buffer;
         for (int i = 0; i < count; i++) {
@@ -79,42 +76,38 @@ public final class Args {
         }
     }
 
-    /** How many words, the command's name included. */
+    /** Returns the number of arguments, including the command name. */
     public int count() {
         return count;
     }
 
-    /** Bytes that the next word takes beside its own, when there is no room left for its place; else 0. */
+    /** Returns the bytes that the next {@link #add} would allocate, or 0 if there is spare capacity. */
     int growthBytes() {
         return count == offsets.length ? count * 4 * Integer.BYTES : 0;
     }
 
-    /** The buffer that all words lie in. */
     public byte[] buffer() {
         return buffer;
     }
 
-    /** Where word {@code i} begins in {@link #buffer()}. */
     public int offset(int i) {
         return offsets[i];
     }
 
-    /** Length of word {@code i} in bytes. */
     public int length(int i) {
         return lengths[i];
     }
 
-    /** A copy of word {@code i}. */
     public byte[] copy(int i) {
         return Arrays.copyOfRange(buffer, offsets[i], offsets[i] + lengths[i]);
     }
 
-    /** Word {@code i} as text, one char a byte (ISO 8859-1). */
+    /** Returns argument {@code i} decoded as ISO 8859-1. */
     public String text(int i) {
         return new String(buffer, offsets[i], lengths[i], java.nio.charset.StandardCharsets.ISO_8859_1);
     }
 
-    /** Whether word {@code i} is {@code lowerCaseWord} but for case. */
+    /** Returns true if argument {@code i} equals the lower-case keyword, ignoring ASCII case. */
     public boolean is(int i, String lowerCaseWord) {
         int length = lengths[i];
         if (length != lowerCaseWord.length()) {
@@ -133,7 +126,7 @@ public final class Args {
         return true;
     }
 
-    /** A request of its own, with its own bytes. */
+    /** Returns a copy that owns its bytes. */
     public Args detach() {
         byte[][] words = new byte[count][];
         for (int i = 0; i < count; i++) {
@@ -142,7 +135,6 @@ public final class Args {
         return of(words);
     }
 
-    /** All words, copied. */
     public byte[][] toArray() {
         byte[][] words = new byte[count][];
         for (int i = 0; i < count; i++) {

@@ -4,21 +4,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits an inline request into words as a shell would: blanks, single and double quotes, {@code \xHH}. */
+/**
+ * Splits an inline request or configuration line into arguments, like {@code sdssplitargs}. Handles white space, single
+ * and double quotes, and escapes such as {@code \xHH}.
+ */
 public final class InlineWords {
     private InlineWords() {}
 
     /**
-     * The words of a line of text, as those of Redis' configuration files are; a char for each byte, for they may have
-     * some that are no text.
+     * Splits the UTF-8 bytes of a line. Arguments can be binary, so they are returned with one char per byte.
      *
-     * @throws ProtocolError when a quote is not closed
+     * @throws ProtocolError if the quotes are unbalanced
      */
     public static List<String> of(String line) {
         return of(line.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the words of a line of bytes, as {@link #of(String)} does. */
     public static List<String> of(byte[] bytes) {
         Args args = new Args();
         split(bytes, 0, bytes.length, args);
@@ -30,9 +31,9 @@ public final class InlineWords {
     }
 
     /**
-     * Puts the words between {@code from} and {@code to} into {@code args}, in a buffer of their own.
+     * Splits a range of {@code line} into {@code args}, which receives a new buffer.
      *
-     * @throws ProtocolError when a quote is not closed
+     * @throws ProtocolError if the quotes are unbalanced
      */
     public static void split(byte[] line, int from, int to, Args args) {
         byte[] out = new byte[to - from];
@@ -70,7 +71,7 @@ public final class InlineWords {
                         out[written++] = line[++at];
                     } else if (b == quote) {
                         if (at + 1 < to && !blank(line[at + 1])) {
-                            throw unbalanced(); // a closing quote ends the word
+                            throw unbalanced(); // a closing quote must end the argument
                         }
                         done = true;
                     } else {
@@ -99,7 +100,10 @@ public final class InlineWords {
         return b == ' ' || (b >= '\t' && b <= '\r');
     }
 
-    /** Of one without quotes: fewer than those that count as blanks between words. */
+    /**
+     * Returns true if the byte ends an unquoted argument. Unlike between arguments, VT and FF do not count, but NUL
+     * does.
+     */
     private static boolean endsWord(int b) {
         return b == ' ' || b == '\t' || b == '\n' || b == '\r' || b == 0;
     }

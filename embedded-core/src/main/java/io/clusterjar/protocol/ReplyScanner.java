@@ -4,13 +4,13 @@ import io.clusterjar.base.Memory;
 import java.util.Arrays;
 
 /**
- * Finds where each reply of a server ends, in RESP2 and RESP3, and makes nothing of it: for who passes replies on as
- * they are. What came in many chunks is looked at once.
+ * Finds the boundaries of RESP2 and RESP3 replies without decoding them, for forwarding. A reply that arrives in
+ * several chunks is scanned only once.
  *
  * <pre>
  * scanner.feed(bytes, offset, length);
  * while (scanner.next()) { ... scanner.buffer(), scanner.offset(), scanner.length() ... }
- * scanner.keepRest();
+ * scanner.retainUnread();
  * </pre>
  */
 public final class ReplyScanner {
@@ -21,25 +21,24 @@ public final class ReplyScanner {
     private final Memory memory;
     private byte[] own = NOTHING;
     private byte[] buffer = NOTHING;
-    /** Where the reply that is looked at begins. */
+    /** Start of the current reply. */
     private int start;
-    /** Next byte to look at: the beginning of a part, or of what was not searched of its first line. */
+    /** The next byte to scan: the start of an element, or the unscanned rest of its header line. */
     private int position;
-    /** Where the first line of a part begins; -1 between parts. */
+    /** Start of the current element's header line, or -1 between elements. */
     private int line = -1;
 
     private int end;
-    /** Parts that are still to come until the reply is whole; 0 before a reply. */
+    /** Elements needed to complete the current reply; 0 between replies. */
     private long missing;
 
     private int length;
 
-    /** A scanner at the beginning of a stream, which keeps what {@code memory} lends. */
     public ReplyScanner(Memory memory) {
         this.memory = memory;
     }
 
-    /** Gives more bytes. They are looked at until {@link #keepRest()}, and must not change before it. */
+    /** Adds input. The array must not change until {@link #keepRest()} is called. */
     public void feed(byte[] bytes, int offset, int count) {
         if (start == end) {
             buffer = bytes;
@@ -52,9 +51,9 @@ public final class ReplyScanner {
     }
 
     /**
-     * Goes on to the next reply; false when it has not come whole yet.
+     * Advances to the next reply. Returns false if it is incomplete.
      *
-     * @throws ProtocolError when the bytes are no reply; the stream is of no use after it
+     * @throws ProtocolError if the input is malformed; the scanner is then unusable
      */
     public boolean next() {
         if (missing == 0) {
@@ -75,7 +74,7 @@ public final class ReplyScanner {
         return true;
     }
 
-    /** Passes over the next part: a whole string or line, or the head of a collection, whose elements are parts. */
+    /** Skips one scalar or aggregate header. Returns false if it is incomplete. */
     private boolean part() {
         int head = line < 0 ? position : line;
         int at = position;
@@ -102,7 +101,7 @@ public final class ReplyScanner {
             }
             case '*', '~', '>' -> missing += Math.max(0, number(head + 1, at));
             case '%' -> missing += 2 * number(head + 1, at);
-            case '|' -> missing += 2 * number(head + 1, at) + 1; // and then what it is about
+            case '|' -> missing += 2 * number(head + 1, at) + 1; // attributes are followed by their value
             default -> throw new ProtocolError("unknown reply type '" + (char) (buffer[head] & 0xff) + "'");
         }
         line = -1;
@@ -127,22 +126,20 @@ public final class ReplyScanner {
         return negative ? -value : value;
     }
 
-    /** Where the bytes of the reply are, until {@link #keepRest()}. */
+    /** Returns the buffer that holds the current reply, valid until {@link #keepRest()}. */
     public byte[] buffer() {
         return buffer;
     }
 
-    /** Where the reply begins in {@link #buffer()}. */
     public int offset() {
         return start;
     }
 
-    /** How many bytes the reply takes. */
     public int length() {
         return length;
     }
 
-    /** Copies what belongs to a reply that is not whole; the bytes that were fed are not needed any more. */
+    /** Copies any incomplete reply, so that the caller can reuse its array. */
     public void keepRest() {
         if (missing == 0) {
             start += length;
@@ -169,7 +166,7 @@ public final class ReplyScanner {
         end += count;
     }
 
-    /** Room that grows by doubling, but at once to the size of a long string that is on its way. */
+    /** Allocates a buffer of at least the required size and at least twice the current size. */
     private byte[] storage(long wanted) {
         long room = Math.max(Math.max(wanted, 2L * own.length), FIRST_BUFFER_BYTES);
         if (room > Integer.MAX_VALUE - 8 || room > Memory.SMALL_BYTES && !memory.lends(room)) {
@@ -188,7 +185,7 @@ public final class ReplyScanner {
         buffer = target;
     }
 
-    /** The whole replies within {@code bytes}, which are nothing but replies. */
+    /** Splits a range into {@code count} complete replies. */
     public static byte[][] split(byte[] bytes, int offset, int length, int count) {
         ReplyScanner scanner = new ReplyScanner(Memory.PLENTY);
         scanner.feed(bytes, offset, length);

@@ -5,42 +5,40 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a client's bytes into requests: RESP arrays of bulk strings, and inline lines as one types them by hand.
+ * An incremental parser for multibulk and inline requests.
  *
- * <p>A request that arrived whole is a view on the bytes it arrived in. Only the rest of a chunk is copied, into a
- * buffer of the parser's own, and what was parsed of it is not parsed again, so that a value of many megabytes costs
- * one copy.
+ * <p>A request that arrives in one chunk is a view on that chunk. Only an incomplete tail is copied to the parser's own
+ * buffer, and parsing resumes where it stopped, so a large value is copied once.
  *
  * <pre>
  * parser.feed(bytes, offset, length);
  * for (Args args = parser.next(); args != null; args = parser.next()) { ... }
- * parser.keepRest();
+ * parser.retainUnread();
  * </pre>
  */
 public final class RequestParser {
-    /** Longest inline request, and longest head of an array or bulk string, in bytes. */
+    /** Maximum bytes in an inline request or in the header of an array or bulk string. */
     public static final int LINE_LIMIT = 64 * 1024;
-    /** Most words of a request of a client that has not authenticated. */
+    /** Maximum arguments per request before authentication. */
     public static final int UNAUTHENTICATED_WORDS_LIMIT = 10;
-    /** Longest word of a client that has not authenticated, in bytes. */
+    /** Maximum bytes per argument before authentication. */
     public static final int UNAUTHENTICATED_BULK_LIMIT = 16384;
-    /** Longest word by default, in bytes: {@code proto-max-bulk-len}. */
+    /** The default of {@code proto-max-bulk-len}. */
     public static final long DEFAULT_BULK_LIMIT = 512L * 1024 * 1024;
 
     private static final int KEPT_BUFFER_LIMIT = 64 * 1024;
     private static final int ARRAY_LIMIT = Integer.MAX_VALUE - 16;
     private static final byte[] NOTHING = new byte[0];
 
-    /** Up to this size a word gets its room at once, when it was only announced. */
+    /** Up to this size, buffer space for a bulk string is allocated from its declared length alone. */
     private static final int TRUSTED_BYTES = 1024 * 1024;
 
     private final Memory memory;
     private Args args = new Args();
     private byte[] own = NOTHING;
     private byte[] buffer = NOTHING;
-    /** Where the request being parsed begins; all before it is done with. */
-    private int start; // consumed counts the bytes before it
-    /** Next byte to look at. */
+    /** Start of the current request. Earlier bytes are counted in {@code consumed}. */
+    private int start;
     private int position;
 
     private int end;
@@ -54,37 +52,36 @@ public final class RequestParser {
     private long consumed;
     private boolean starved;
 
-    /** A parser at the beginning of a stream, with memory enough. */
     public RequestParser() {
         this(Memory.PLENTY);
     }
 
-    /** A parser at the beginning of a stream, which keeps what {@code memory} lends. */
     public RequestParser(Memory memory) {
         this.memory = memory;
     }
 
-    /** Whether there was no memory for what has come: it is forgotten, and the stream is of no use any more. */
+    /** Returns true if an allocation failed. The input was discarded and the parser is unusable. */
     public boolean isStarved() {
         return starved;
     }
 
-    /** Tells whether the client still has to authenticate: it may send only small requests. Asked for large ones. */
+    /**
+     * Sets the check for whether the unauthenticated limits apply. It is evaluated only for requests that exceed them.
+     */
     public void unauthenticated(BooleanSupplier unauthenticated) {
         this.unauthenticated = unauthenticated;
     }
 
-    /** Whether requests are arrays with at least a word: what is typed by hand is an error then. */
+    /** Sets whether inline requests and empty arrays are protocol errors. */
     public void arraysOnly(boolean arraysOnly) {
         this.arraysOnly = arraysOnly;
     }
 
-    /** Longest word in bytes. */
     public void bulkLimit(long bytes) {
         bulkLimit = bytes;
     }
 
-    /** Gives more bytes. They are looked at until {@link #keepRest()}, and must not change before it. */
+    /** Adds input. The array must not change until {@link #keepRest()} is called. */
     public void feed(byte[] bytes, int offset, int length) {
         if (start == end) {
             buffer = bytes;
@@ -97,10 +94,10 @@ public final class RequestParser {
     }
 
     /**
-     * The next whole request, or null when more bytes are needed. The words are valid until the next call of
-     * {@link #next()} or {@link #keepRest()}.
+     * Returns the next request, or null if more input is needed. The result is valid until the next call of this method
+     * or {@link #keepRest()}.
      *
-     * @throws ProtocolError when the bytes are no request; the stream is of no use after it
+     * @throws ProtocolError if the input is malformed; the parser is then unusable
      */
     public @Nullable Args next() {
         try {
@@ -151,7 +148,7 @@ public final class RequestParser {
         start = position;
     }
 
-    /** Shows the request that {@link #next()} gave and those behind it; false when it is the last that has come. */
+    /** Scans the current request and those after it for keys to prefetch. Returns false if no input follows it. */
     public boolean showNext(SecondWords words) {
         if (position == end) {
             return false;
@@ -160,25 +157,25 @@ public final class RequestParser {
         return true;
     }
 
-    /** Whether the request that {@link #next()} gave was a line typed by hand. */
+    /** Returns true if the current request is an inline request. */
     public boolean wasTyped() {
         return typed;
     }
 
-    /** Where the request that {@link #next()} gave begins in {@link Args#buffer()}, unless it was typed. */
+    /** Returns the offset of the current request in {@link Args#buffer()}. Not valid for inline requests. */
     public int requestOffset() {
         return start;
     }
 
-    /** How many bytes the request that {@link #next()} gave takes, as it came. */
+    /** Returns the encoded length of the current request. */
     public int requestBytes() {
         return position - start;
     }
 
-    /** Copies what {@link #next()} could not use yet; the bytes that were fed are not needed any more. */
+    /** Copies the unparsed input, so that the caller can reuse its array. */
     public void keepRest() {
         if (!inArray) {
-            done(); // with the last request that next() gave
+            done(); // consumes the request that next() returned last
         }
         int rest = end - start;
         if (rest == 0) {
@@ -193,9 +190,9 @@ public final class RequestParser {
             return;
         }
         if (buffer == own && (start == 0 || rest > start)) {
-            return; // so no byte is moved more often than others were used up
+            return; // compact only when no more bytes are moved than were consumed
         }
-        byte[] target = buffer == own || own.length >= rest ? own : storage(Math.max(rest, 64)); // or only moved down
+        byte[] target = buffer == own || own.length >= rest ? own : storage(Math.max(rest, 64)); // may compact in place
         if (starved) {
             return;
         }
@@ -203,7 +200,7 @@ public final class RequestParser {
         rebase(target);
     }
 
-    /** Lets the buffer go, if nothing is in it: nobody may send anything for long. */
+    /** Releases the buffer if it is empty. For idle connections. */
     public void shrink() {
         if (start == end && own.length > 0) {
             own = NOTHING;
@@ -211,12 +208,11 @@ public final class RequestParser {
         }
     }
 
-    /** Bytes kept for later. */
     public int restBytes() {
         return end - start;
     }
 
-    /** Bytes of the words of the request that is being run, or has not come whole yet. */
+    /** Returns the total argument length of the current request, which may be incomplete. */
     public int wordsBytes() {
         int bytes = 0;
         for (int i = 0; position > start && i < args.count(); i++) {
@@ -225,22 +221,20 @@ public final class RequestParser {
         return bytes;
     }
 
-    /** Bytes of the request that is being run and all after it, or those that are no part of a word yet. */
+    /** Returns the bytes from the start of the current request, or the unparsed bytes if that request is incomplete. */
     public int unusedBytes() {
         return end - (inArray ? position : start);
     }
 
-    /** Size of the parser's own buffer in bytes. */
     public int bufferBytes() {
         return own.length;
     }
 
-    /** All bytes of whole requests so far, those of the last one given included. */
+    /** Returns the total length of all complete requests, including the current one. */
     public long consumedBytes() {
         return inArray ? consumed : consumed + (position - start);
     }
 
-    // ---- arrays
 
     private boolean arrayHead() {
         int lineEnd = headEnd("too big mbulk count string");
@@ -290,7 +284,7 @@ public final class RequestParser {
 
     private boolean bulkHead() {
         int at = position;
-        if (end - at >= 4 && buffer[at] == '$' && buffer[at + 2] == '\r') { // the length of most words has one digit
+        if (end - at >= 4 && buffer[at] == '$' && buffer[at + 2] == '\r') { // fast path for one-digit lengths
             int digit = buffer[at + 1] - '0';
             if (digit >= 0 && digit <= 9) {
                 bulkLength = digit;
@@ -317,7 +311,7 @@ public final class RequestParser {
         return true;
     }
 
-    /** Where the line that begins at {@link #position} ends, or -1 when its end has not come yet. */
+    /** Returns the end of the line that starts at {@link #position}, or -1 if the line is incomplete. */
     private int headEnd(String tooBig) {
         for (int at = position; at < end; at++) {
             if (buffer[at] == '\r') {
@@ -353,7 +347,6 @@ public final class RequestParser {
         return negative ? -value : value;
     }
 
-    // ---- inline
 
     private boolean line() {
         int newline = position;
@@ -372,7 +365,6 @@ public final class RequestParser {
         return true;
     }
 
-    // ---- the buffer of its own
 
     private void append(byte[] bytes, int offset, int length) {
         long wanted = (long) (end - start) + length;
@@ -395,7 +387,7 @@ public final class RequestParser {
         end += length;
     }
 
-    /** Storage of that size; when there is no memory for it, everything is forgotten. */
+    /** Allocates a buffer. On failure, discards all input. */
     private byte[] storage(int lengthBytes) {
         if (lengthBytes <= Memory.SMALL_BYTES || memory.lends(lengthBytes)) {
             try {
@@ -422,8 +414,8 @@ public final class RequestParser {
     }
 
     /**
-     * Grows in doubling steps; at the last step just as far as the word that is being read needs. A long word gets room
-     * as it comes, for it may only have been announced.
+     * Returns the next buffer size. It doubles, but the last step covers only the current bulk string. The buffer for a
+     * large string grows as data arrives, because the declared length is untrusted.
      */
     private int roomFor(long wanted) {
         long doubled = Math.max(wanted, Math.min(2L * own.length, ARRAY_LIMIT));

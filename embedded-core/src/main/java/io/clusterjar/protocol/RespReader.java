@@ -9,16 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads replies in RESP2 and RESP3 from chunks of bytes, for whoever is a client: the in-JVM client, a replica's
- * handshake, tests. A reply in many chunks is read once, not again with each chunk.
+ * An incremental decoder for RESP2 and RESP3 replies, used by internal clients and the replication handshake. A reply
+ * that arrives in several chunks is parsed only once.
  */
 public final class RespReader {
-    /** Deepest nesting of replies. */
     public static final int DEPTH_LIMIT = 128;
 
     private static final int KEPT_BUFFER_LIMIT = 64 * 1024;
 
-    /** A collection of which elements are missing. */
+    /** An incomplete aggregate. */
     private static final class Frame {
         final byte type;
         final long wanted;
@@ -37,10 +36,9 @@ public final class RespReader {
     private int end;
     private int searched;
 
-    /** A reader at the beginning of a stream. */
     public RespReader() {}
 
-    /** Gives more bytes; they are copied. */
+    /** Copies input into the reader's buffer. */
     public void feed(byte[] bytes, int offset, int length) {
         if (buffer.length - end < length) {
             int rest = end - position;
@@ -57,12 +55,11 @@ public final class RespReader {
         end += length;
     }
 
-    /** Bytes not read yet. */
     public int buffered() {
         return end - position;
     }
 
-    /** Takes all bytes not read yet: what follows the replies is of another kind. */
+    /** Removes and returns the unread bytes, for when the stream switches to another format. */
     public byte[] takeRest() {
         byte[] rest = Arrays.copyOfRange(buffer, position, end);
         position = 0;
@@ -72,9 +69,9 @@ public final class RespReader {
     }
 
     /**
-     * The next whole reply, or null when more bytes are needed.
+     * Returns the next reply, or null if more input is needed.
      *
-     * @throws ProtocolError when the bytes are no reply
+     * @throws ProtocolError if the input is malformed
      */
     public @Nullable RespValue next() {
         while (true) {
@@ -97,10 +94,10 @@ public final class RespReader {
         }
     }
 
-    /** A marker for a collection that was begun. */
+    /** Marks that an aggregate header was read. Compared by identity. */
     private static final RespValue BEGUN = new RespValue.Status("BEGUN");
 
-    /** Puts a value into the collections that wait for it; the outermost value when it is complete. */
+    /** Adds a value to the open aggregates. Returns the top-level value once it is complete, otherwise null. */
     private @Nullable RespValue complete(RespValue first) {
         RespValue value = first;
         if (value == BEGUN) {
@@ -137,7 +134,7 @@ public final class RespReader {
 
     private @Nullable RespValue scalar() {
         while (position < end && buffer[position] == '\n') {
-            consume(position + 1); // an empty line only says that the other side is alive, as a master's does
+            consume(position + 1); // a master sends newlines as keep-alives
         }
         int lineEnd = lineEnd();
         if (lineEnd < 0) {
@@ -222,7 +219,9 @@ public final class RespReader {
         return BEGUN;
     }
 
-    /** Room for more of a long string than is here, so that it is not moved with each chunk, but not for all it claims. */
+    /**
+     * Grows the buffer ahead of a long string, to avoid a copy per chunk. The declared length is not trusted in full.
+     */
     private void reserve(int claimed) {
         int wanted = (int) Math.min(claimed, 2L * (end - position) + KEPT_BUFFER_LIMIT);
         if (buffer.length - position < wanted) {
@@ -261,7 +260,7 @@ public final class RespReader {
         if (at == to || to - at > 19) {
             throw new ProtocolError("invalid number");
         }
-        long value = 0; // negative, for the range is larger there
+        long value = 0; // accumulated as a negative number, which has the larger range
         for (; at < to; at++) {
             int digit = buffer[at] - '0';
             if (digit < 0 || digit > 9) {

@@ -3,14 +3,14 @@ package io.clusterjar.protocol;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A reply as a tree. */
+/** A decoded reply. */
 public sealed interface RespValue {
     /** {@code +text}. */
     record Status(String text) implements RespValue {}
 
-    /** {@code -text}; its first word is the code. */
+    /** {@code -text}. */
     record ErrorReply(String text) implements RespValue {
-        /** The first word. */
+        /** Returns the error code, which is the first word. */
         public String code() {
             int blank = text.indexOf(' ');
             return blank < 0 ? text : text.substring(0, blank);
@@ -20,9 +20,9 @@ public sealed interface RespValue {
     /** {@code :value}. */
     record Int(long value) implements RespValue {}
 
-    /** {@code $length bytes}; the bytes are the reader's no more. */
+    /** {@code $length bytes}. The array is not shared with the reader. */
     record Bulk(byte[] bytes) implements RespValue {
-        /** One char a byte. */
+        /** Decodes as ISO 8859-1. */
         public String text() {
             return new String(bytes, StandardCharsets.ISO_8859_1);
         }
@@ -30,7 +30,7 @@ public sealed interface RespValue {
 
     /** {@code _}, {@code $-1}, {@code *-1}. */
     record Null(Kind kind) implements RespValue {
-        /** How it was written. */
+        /** The wire form of the null. */
         public enum Kind {
             /** {@code $-1}. */
             BULK,
@@ -59,16 +59,16 @@ public sealed interface RespValue {
     /** {@code ~count}. */
     record SetReply(List<RespValue> elements) implements RespValue {}
 
-    /** {@code >count}: not a reply to any command. */
+    /** {@code >count}: an out-of-band message. */
     record Push(List<RespValue> elements) implements RespValue {}
 
-    /** {@code %pairs}; keys and values in turn, in the order they came. */
+    /** {@code %pairs}. Keys and values alternate, in wire order. */
     record MapReply(List<RespValue> keysAndValues) implements RespValue {}
 
-    /** {@code |pairs} and the value that they are said of. */
+    /** {@code |pairs}, followed by the value that the attributes describe. */
     record Attributed(List<RespValue> attributes, RespValue value) implements RespValue {}
 
-    /** Text of a status, bulk string, verbatim string, error or number; one char a byte. */
+    /** Returns a simple, bulk or verbatim string, an error or an integer as text, with one char per byte. */
     default String asText() {
         if (this instanceof Status status) {
             return status.text();

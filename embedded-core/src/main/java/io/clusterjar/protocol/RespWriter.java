@@ -6,16 +6,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes replies in RESP2 or RESP3 into a buffer that grows. Where the two differ, the RESP2 form is chosen as Redis
- * chooses it: a map becomes a flat array, a double a bulk string.
+ * Encodes RESP2 or RESP3 into a growable buffer. RESP3 types fall back to RESP2 as in Redis: a map becomes a flat array
+ * and a double becomes a bulk string.
  *
- * <p>With a limited memory it never fails in the midst of a command that changes keys: what there is no room for is
- * left out, and {@link #isCut()} says so until it is forgotten.
+ * <p>With a memory limit, a failed allocation does not throw, because that would interrupt a write command. The output
+ * is dropped instead, and {@link #isCut()} returns true until the buffer is truncated to before the gap.
  */
 public final class RespWriter {
     private static final byte[] CRLF = {'\r', '\n'};
     private static final int FIRST_BYTES = 512;
-    /** What takes an element at least, as {@code :1}. */
+    /** Assumed minimum size of an element, such as {@code :1}. */
     private static final int ELEMENT_BYTES = 4;
 
     private byte[] buffer = new byte[FIRST_BYTES];
@@ -23,50 +23,47 @@ public final class RespWriter {
     private int version = 2;
     private final @Nullable Memory memory;
     private boolean cut;
-    /** What was written before something was left out. */
+    /** The length at which output was first dropped. */
     private int wholeLength;
 
-    /** A writer that takes all the memory that it needs. */
+    /** Creates a writer without a memory limit. */
     public RespWriter() {
         memory = null;
     }
 
-    /** A writer that takes what {@code memory} lends. */
     public RespWriter(Memory memory) {
         this.memory = memory;
     }
 
-    /** Whether something is missing, for there was no memory for it: what was written is of no use. */
+    /** Returns true if output was dropped for lack of memory, which makes the content invalid. */
     public boolean isCut() {
         return cut;
     }
 
-    /** 2 or 3. */
+    /** Returns the protocol version, 2 or 3. */
     public int version() {
         return version;
     }
 
-    /** Switches the protocol from the next reply on. */
+    /** Sets the protocol version for subsequent replies. */
     public void version(int version) {
         this.version = version;
     }
 
-    /** What was written. Valid up to {@link #length()}. */
+    /** Returns the backing array, valid up to {@link #length()}. */
     public byte[] buffer() {
         return buffer;
     }
 
-    /** Bytes written and not yet taken. */
     public int length() {
         return length;
     }
 
-    /** A copy of what was written. */
     public byte[] toBytes() {
         return Arrays.copyOf(buffer, length);
     }
 
-    /** A request of these words, in UTF-8. */
+    /** Encodes a request with UTF-8 arguments. */
     public static byte[] request(String... words) {
         RespWriter out = new RespWriter();
         out.array(words.length);
@@ -76,7 +73,6 @@ public final class RespWriter {
         return out.toBytes();
     }
 
-    /** A request of these words. */
     public static byte[] request(byte[][] words) {
         RespWriter out = new RespWriter();
         out.array(words.length);
@@ -86,7 +82,7 @@ public final class RespWriter {
         return out.toBytes();
     }
 
-    /** What was written, {@link #length()} bytes of this array, which is the caller's now; nothing is written then. */
+    /** Transfers the backing array to the caller and empties the writer. Read {@link #length()} first. */
     public byte[] take() {
         byte[] taken = buffer;
         buffer = new byte[FIRST_BYTES];
@@ -94,23 +90,23 @@ public final class RespWriter {
         return taken;
     }
 
-    /** Forgets everything after the first {@code length} bytes. */
+    /** Discards everything after the first {@code length} bytes. */
     public void truncate(int length) {
         this.length = length;
         cut &= length > wholeLength;
         if (length == 0 && buffer.length > Memory.SMALL_BYTES) {
-            buffer = new byte[FIRST_BYTES]; // last, for there may be no memory
+            buffer = new byte[FIRST_BYTES]; // last, because the allocation can fail
         }
     }
 
-    /** Lets what the buffer has grown by go, if nothing is in it: nothing may be written for long. */
+    /** Shrinks an empty buffer to its initial size. For idle connections. */
     public void shrink() {
         if (length == 0 && buffer.length > FIRST_BYTES) {
             buffer = new byte[FIRST_BYTES];
         }
     }
 
-    /** Forgets the first {@code count} bytes: they are taken. */
+    /** Discards the first {@code count} bytes. */
     public void drop(int count) {
         if (count > 0 && count < length) {
             System.arraycopy(buffer, count, buffer, 0, length - count);
@@ -118,7 +114,6 @@ public final class RespWriter {
         truncate(length - count);
     }
 
-    /** {@code +text}. */
     public void status(String text) {
         if (!hasRoom(text.length() + 3)) {
             return;
@@ -128,7 +123,7 @@ public final class RespWriter {
         crlf();
     }
 
-    /** {@code -text}; line ends within become blanks, and those at the end are left out. */
+    /** Writes an error. Trailing line breaks are removed, and others become spaces. */
     public void error(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         if (!hasRoom(bytes.length + 3)) {
@@ -149,7 +144,6 @@ public final class RespWriter {
         return b == '\r' || b == '\n';
     }
 
-    /** {@code :value}. */
     public void integer(long value) {
         if (!hasRoom(24)) {
             return;
@@ -157,14 +151,13 @@ public final class RespWriter {
         header(':', value);
     }
 
-    /** {@code $length bytes}. */
     public void bulk(byte[] bytes) {
         bulk(bytes, 0, bytes.length);
     }
 
     /**
-     * Begins a string of so many bytes, which {@link #part} and {@link #endBulk} are to follow; false when there is no
-     * room for it: then nothing may follow.
+     * Starts a bulk string, to be completed with {@link #part} and {@link #endBulk}. Returns false if there is no
+     * memory for it; the caller must then call neither.
      */
     public boolean beginBulk(int count) {
         boolean room = hasRoom(count + 26);
@@ -174,18 +167,16 @@ public final class RespWriter {
         return room;
     }
 
-    /** Bytes of the string that was begun. */
+    /** Appends to the bulk string that {@link #beginBulk} started. */
     public void part(byte[] bytes, int offset, int count) {
         System.arraycopy(bytes, offset, buffer, length, count);
         length += count;
     }
 
-    /** Ends the string that was begun. */
     public void endBulk() {
         crlf();
     }
 
-    /** {@code $length bytes}. */
     public void bulk(byte[] bytes, int offset, int count) {
         if (!hasRoom(count + 26)) {
             return;
@@ -196,27 +187,25 @@ public final class RespWriter {
         crlf();
     }
 
-    /** A bulk string of one byte a char. */
+    /** Writes a bulk string in ISO 8859-1. */
     public void bulk(String text) {
         bulk(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** A bulk string that shows an integer. */
     public void bulkInteger(long value) {
         bulk(Long.toString(value));
     }
 
-    /** {@code $-1}, {@code _} in RESP3. */
+    /** Writes {@code $-1} in RESP2 and {@code _} in RESP3. */
     public void nullBulk() {
         raw(version == 2 ? "$-1\r\n" : "_\r\n");
     }
 
-    /** {@code *-1}, {@code _} in RESP3. */
+    /** Writes {@code *-1} in RESP2 and {@code _} in RESP3. */
     public void nullArray() {
         raw(version == 2 ? "*-1\r\n" : "_\r\n");
     }
 
-    /** The head of an array of {@code count} elements. */
     public void array(long count) {
         if (!hasRoom(24)) {
             return;
@@ -225,14 +214,16 @@ public final class RespWriter {
         expect(count);
     }
 
-    /** Elements follow: a reply without room for them is cut before it costs anything, and the others copy less. */
+    /**
+     * Reserves space for a large aggregate, so that an oversized reply fails early and others are copied less often.
+     */
     private void expect(long count) {
         if (count > Memory.SMALL_BYTES) {
             hasRoom((int) Math.min(Integer.MAX_VALUE, count * ELEMENT_BYTES));
         }
     }
 
-    /** The head of a map of {@code pairs} pairs; an array of twice as many in RESP2. */
+    /** Writes a map header, or the header of a flat array in RESP2. */
     public void map(long pairs) {
         if (!hasRoom(24)) {
             return;
@@ -245,21 +236,21 @@ public final class RespWriter {
         expect(pairs * 2);
     }
 
-    /** Puts the head of an array of {@code count} elements before what was written from byte {@code at} on. */
+    /** Inserts an array header at offset {@code at}, like a deferred length in Redis. */
     public void arrayBefore(int at, long count) {
         int from = length;
         array(count);
         moveBefore(at, from);
     }
 
-    /** Puts the head of a map of {@code pairs} pairs before what was written from byte {@code at} on. */
+    /** Inserts a map header at offset {@code at}. */
     public void mapBefore(int at, long pairs) {
         int from = length;
         map(pairs);
         moveBefore(at, from);
     }
 
-    /** Moves what was written from byte {@code from} on before what was written from byte {@code at} on. */
+    /** Moves the bytes from offset {@code from} onwards to offset {@code at}, shifting the bytes in between. */
     public void moveBefore(int at, int from) {
         int size = length - from;
         if (!hasRoom(size)) {
@@ -269,7 +260,7 @@ public final class RespWriter {
         System.arraycopy(buffer, length, buffer, at, size);
     }
 
-    /** The head of a set; an array in RESP2. */
+    /** Writes a set header, or an array header in RESP2. */
     public void set(long count) {
         if (!hasRoom(24)) {
             return;
@@ -278,7 +269,7 @@ public final class RespWriter {
         expect(count);
     }
 
-    /** The head of a push; an array in RESP2. */
+    /** Writes a push header, or an array header in RESP2. */
     public void push(long count) {
         if (!hasRoom(24)) {
             return;
@@ -286,7 +277,7 @@ public final class RespWriter {
         header(version == 2 ? '*' : '>', count);
     }
 
-    /** The head of an attribute; exists in RESP3 only. */
+    /** Writes an attribute header. RESP3 only. */
     public void attribute(long pairs) {
         if (!hasRoom(24)) {
             return;
@@ -294,7 +285,7 @@ public final class RespWriter {
         header('|', pairs);
     }
 
-    /** {@code ,text}; a bulk string in RESP2. {@code text} is a number as Redis prints it. */
+    /** Writes an already formatted double, as a bulk string in RESP2. */
     public void dbl(String text) {
         if (version == 2) {
             bulk(text);
@@ -303,7 +294,7 @@ public final class RespWriter {
         }
     }
 
-    /** {@code #t} or {@code #f}; 1 or 0 in RESP2. */
+    /** Writes a boolean, as 1 or 0 in RESP2. */
     public void bool(boolean value) {
         if (version == 2) {
             integer(value ? 1 : 0);
@@ -312,7 +303,7 @@ public final class RespWriter {
         }
     }
 
-    /** {@code (digits}; a bulk string in RESP2. */
+    /** Writes a big number, as a bulk string in RESP2. */
     public void bigNumber(String digits) {
         if (version == 2) {
             bulk(digits);
@@ -321,7 +312,7 @@ public final class RespWriter {
         }
     }
 
-    /** {@code =length format:text}; a bulk string in RESP2. */
+    /** Writes a verbatim string, as a bulk string in RESP2. */
     public void verbatim(String format, byte[] text) {
         if (version == 2) {
             bulk(text);
@@ -338,7 +329,7 @@ public final class RespWriter {
         crlf();
     }
 
-    /** Bytes that are RESP already. */
+    /** Writes bytes that are already encoded as RESP. */
     public void raw(byte[] bytes, int offset, int count) {
         if (!hasRoom(count)) {
             return;
@@ -347,7 +338,6 @@ public final class RespWriter {
         length += count;
     }
 
-    /** Text that is RESP already. */
     public void raw(String text) {
         if (!hasRoom(text.length())) {
             return;
@@ -386,7 +376,7 @@ public final class RespWriter {
         length += count;
     }
 
-    @SuppressWarnings("deprecation") // the one copy of ASCII chars to bytes that makes no array
+    @SuppressWarnings("deprecation") // the only way to copy chars to bytes without allocating
     private void ascii(String text) {
         text.getBytes(0, text.length(), buffer, length);
         length += text.length();

@@ -4,15 +4,15 @@ import io.clusterjar.base.Bytes;
 import java.util.Arrays;
 
 /**
- * Where the second words lie of requests that have come and were not parsed yet. Mostly they are keys, and who knows them
- * early can have near what they lead to. It is a hint: of plain requests only, and nothing is said of those behind
- * another one.
+ * Locates the first argument after the command name in pipelined requests that have not been parsed yet. It is usually
+ * a key, which can then be prefetched. The result is only a hint: scanning stops at the first request that is not a
+ * small, complete multibulk.
  */
 public final class SecondWords {
-    /** How many are seen at a time. */
+    /** Maximum requests per scan. */
     public static final int MAX = 16;
 
-    private static final int HEAD_BYTES = 4; // of an array with one digit, and of a short word
+    private static final int HEAD_BYTES = 4; // a header with a one-digit length
     private static final int LONGEST_WORD = 1 << 20;
     private static final int LONGEST_KEY = 1 << 10;
 
@@ -21,7 +21,10 @@ public final class SecondWords {
     private byte[] buffer = Bytes.EMPTY;
     private int count;
 
-    /** Looks at requests that begin at {@code from}; at one only where two name the same, for then all mostly do. */
+    /**
+     * Scans the requests from offset {@code from}. If the first two have the same key, the rest probably do too, and
+     * only one is reported.
+     */
     void look(byte[] buffer, int from, int end) {
         this.buffer = buffer;
         count = 0;
@@ -41,7 +44,7 @@ public final class SecondWords {
         return Arrays.equals(buffer, one, one + lengths[0], buffer, other, other + lengths[1]);
     }
 
-    /** Where the request behind the one at {@code from} begins, or -1 when that is not whole, or not plain. */
+    /** Scans one request. Returns the start of the next, or -1 if this one is incomplete or not a small multibulk. */
     private int request(int from, int end) {
         if (end - from < HEAD_BYTES || buffer[from] != '*' || buffer[from + 2] != '\r') {
             return -1;
@@ -76,28 +79,25 @@ public final class SecondWords {
         return at;
     }
 
-    /** Forgets them, and what they lie in. */
+    /** Clears the result and releases the buffer. */
     public void letGo() {
         buffer = Bytes.EMPTY;
         count = 0;
     }
 
-    /** How many there are, up to {@value #MAX}. */
     public int count() {
         return count;
     }
 
-    /** What they all lie in. */
     public byte[] buffer() {
         return buffer;
     }
 
-    /** Where each begins; the first {@link #count()} only. */
+    /** Returns the key offsets in {@link #buffer()}. Only the first {@link #count()} are valid. */
     public int[] offsets() {
         return offsets;
     }
 
-    /** How long each is, in bytes. */
     public int[] lengths() {
         return lengths;
     }

@@ -1,5 +1,6 @@
 /**
- * RESP2 and RESP3 as bytes: parsing requests and writing replies. No I/O.
+ * The RESP2 and RESP3 codec. {@link RequestParser} turns requests into {@link Args}, {@link RespWriter} encodes
+ * replies, and {@link RespReader} decodes them into {@link RespValue}s. Does no I/O and depends only on the utilities.
  */
 @NullMarked
 package io.clusterjar.protocol;

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
- * A set of hash slots: a bitmap of 16384 bits in bus packets, and of as many words as lie between its first and its
- * last slot in memory. A node of a large cluster keeps one for each of the others, of which most are empty or short.
- * One thread at a time.
+ * A set of hash slots. Not thread-safe.
+ *
+ * <p>Bus packets carry a bitmap of 16384 bits. In memory, only the words between the first and the last slot are
+ * stored, because each node keeps one set per peer and most are empty or narrow in a large cluster.
  */
 public final class SlotSet {
-    /** Length of {@link #toBytes()}. */
+    /** Length of the bitmap in a bus packet. */
     public static final int LENGTH_BYTES = Slots.COUNT / 8;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -22,16 +23,14 @@ public final class SlotSet {
     private static final long[] NO_WORDS = {};
     private static final byte[] NO_SLOTS = new byte[LENGTH_BYTES];
 
-    /** Words {@code base} to {@code base + words.length - 1}; all others are 0. */
+    /** Bitmap words {@code base} to {@code base + words.length - 1}. All other words are 0. */
     private long[] words = NO_WORDS;
 
     private int base;
     private int count;
 
-    /** The empty set. */
     public SlotSet() {}
 
-    /** A copy. */
     public SlotSet(SlotSet other) {
         words = other.words.length == 0 ? NO_WORDS : other.words.clone();
         base = other.base;
@@ -43,7 +42,7 @@ public final class SlotSet {
         return at >= 0 && at < words.length ? words[at] : 0;
     }
 
-    /** Lets the words from {@code first} to {@code last} have a place. */
+    /** Extends the array to include the words {@code first} to {@code last}. */
     private void cover(int first, int last) {
         if (words.length == 0) {
             base = first;
@@ -58,7 +57,6 @@ public final class SlotSet {
         }
     }
 
-    /** The set of all slots of {@code ranges}. */
     public static SlotSet of(SlotSpan... ranges) {
         SlotSet set = new SlotSet();
         for (SlotSpan range : ranges) {
@@ -67,17 +65,15 @@ public final class SlotSet {
         return set;
     }
 
-    /** The set of all slots. */
     public static SlotSet all() {
         return of(new SlotSpan(0, Slots.COUNT - 1));
     }
 
-    /** Whether {@code slot} is in the set. */
     public boolean get(int slot) {
         return (word(slot >> 6) & (1L << slot)) != 0;
     }
 
-    /** Adds a slot; whether it was not there before. */
+    /** Adds a slot. Returns true if it was absent. */
     public boolean set(int slot) {
         if (get(slot)) {
             return false;
@@ -88,7 +84,7 @@ public final class SlotSet {
         return true;
     }
 
-    /** Adds the slots from {@code first} to {@code last}, both included. */
+    /** Adds the slots from {@code first} to {@code last}, inclusive. */
     public void set(int first, int last) {
         if (first > last) {
             return;
@@ -107,7 +103,6 @@ public final class SlotSet {
         }
     }
 
-    /** Adds all slots of {@code other}. */
     public void addAll(SlotSet other) {
         if (other.isEmpty()) {
             return;
@@ -120,7 +115,6 @@ public final class SlotSet {
         }
     }
 
-    /** Removes all slots of {@code other}. */
     public void removeAll(SlotSet other) {
         if (isEmpty() || other.isEmpty()) {
             return;
@@ -135,7 +129,7 @@ public final class SlotSet {
         }
     }
 
-    /** Removes a slot; whether it was there. */
+    /** Removes a slot. Returns true if it was present. */
     public boolean clear(int slot) {
         if (!get(slot)) {
             return false;
@@ -147,23 +141,20 @@ public final class SlotSet {
         return true;
     }
 
-    /** Removes all slots. */
     public void clear() {
         words = NO_WORDS;
         count = 0;
     }
 
-    /** How many slots are in the set. */
     public int count() {
         return count;
     }
 
-    /** Whether there is none. */
     public boolean isEmpty() {
         return count == 0;
     }
 
-    /** The first slot at or after {@code from}, or -1. */
+    /** Returns the first slot at or after {@code from}, or -1. */
     public int next(int from) {
         if (from >= Slots.COUNT) {
             return -1;
@@ -182,7 +173,7 @@ public final class SlotSet {
         return (at + base << 6) + Long.numberOfTrailingZeros(bits);
     }
 
-    /** The first slot at or after {@code from} that is not in the set, or {@link Slots#COUNT}. */
+    /** Returns the first absent slot at or after {@code from}, or {@link Slots#COUNT}. */
     private int nextAbsent(int from) {
         int word = from >> 6;
         long bits = ~word(word) & (-1L << from);
@@ -195,14 +186,14 @@ public final class SlotSet {
         return (word << 6) + Long.numberOfTrailingZeros(bits);
     }
 
-    /** Every slot, in order. */
+    /** Visits the slots in ascending order. */
     public void forEach(IntConsumer consumer) {
         for (int slot = next(0); slot >= 0; slot = next(slot + 1)) {
             consumer.accept(slot);
         }
     }
 
-    /** The set as the fewest ranges, in order. */
+    /** Returns the maximal contiguous ranges in ascending order. */
     public List<SlotSpan> ranges() {
         List<SlotSpan> ranges = new ArrayList<>();
         int slot = next(0);
@@ -214,14 +205,13 @@ public final class SlotSet {
         return ranges;
     }
 
-    /** The bitmap as bus packets carry it: slot {@code s} is bit {@code s % 8} of byte {@code s / 8}. */
+    /** Returns the bus packet bitmap, in which slot {@code s} is bit {@code s % 8} of byte {@code s / 8}. */
     public byte[] toBytes() {
         byte[] bytes = new byte[LENGTH_BYTES];
         writeTo(bytes, 0);
         return bytes;
     }
 
-    /** Writes the bitmap of {@link #toBytes()} into a packet. */
     public void writeTo(byte[] packet, int offset) {
         System.arraycopy(NO_SLOTS, 0, packet, offset, LENGTH_BYTES);
         for (int i = 0; i < words.length; i++) {
@@ -229,7 +219,6 @@ public final class SlotSet {
         }
     }
 
-    /** Reads the bitmap of {@link #toBytes()}. */
     public static SlotSet fromBytes(byte[] packet, int offset) {
         SlotSet set = new SlotSet();
         int firstByte = Arrays.mismatch(packet, offset, offset + LENGTH_BYTES, NO_SLOTS, 0, LENGTH_BYTES);
@@ -250,7 +239,7 @@ public final class SlotSet {
         return set;
     }
 
-    /** Whether the bitmap at {@code offset} is this set's. */
+    /** Returns true if the bitmap at {@code offset} equals this set. */
     public boolean matches(byte[] packet, int offset) {
         int begin = base * Long.BYTES;
         int end = words.length == 0 ? begin : begin + words.length * Long.BYTES;
@@ -280,7 +269,7 @@ public final class SlotSet {
                 return false;
             }
         }
-        return true; // as many slots, and all of this one's
+        return true; // the counts are equal, so the other set has no further slots
     }
 
     @Override
@@ -294,7 +283,7 @@ public final class SlotSet {
         return hash;
     }
 
-    /** The ranges, separated by spaces, as in {@code CLUSTER NODES}. */
+    /** Returns the space-separated ranges, as in {@code CLUSTER NODES}. */
     @Override
     public String toString() {
         StringBuilder out = new StringBuilder();

@@ -1,13 +1,7 @@
 package io.clusterjar.slot;
 
-/**
- * Slots from {@code first} to {@code last}, both included.
- *
- * @param first 0 to 16383
- * @param last {@code first} to 16383
- */
+/** An inclusive range of hash slots. */
 public record SlotSpan(int first, int last) {
-    /** Checks the bounds. */
     public SlotSpan {
         if (first < 0 || last < first || last >= Slots.COUNT) {
             throw new IllegalArgumentException(
@@ -15,12 +9,11 @@ public record SlotSpan(int first, int last) {
         }
     }
 
-    /** How many slots. */
     public int count() {
         return last - first + 1;
     }
 
-    /** As in {@code CLUSTER NODES}: {@code 5} or {@code 5-9}. */
+    /** Returns {@code 5} or {@code 5-9}, as in {@code CLUSTER NODES}. */
     @Override
     public String toString() {
         return first == last ? Integer.toString(first) : first + "-" + last;

@@ -4,26 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The 16384 hash slots and the rule from key to slot: CRC16 of the key, or of its hash tag, modulo 16384
- * (<a href="https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/#key-distribution-model">key
- * distribution model</a>).
+ * Maps keys to hash slots: the CRC16 of the key or its hash tag, modulo 16384. See the <a
+ * href="https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/#key-distribution-model">key
+ * distribution model</a>.
  */
 public final class Slots {
-    /** How many slots there are. */
     public static final int COUNT = 16384;
 
     private static final short[] CRC16 = crc16Table();
 
     private Slots() {}
 
-    /** The slot of {@code key}. */
     public static int slotOf(byte[] key) {
         return slotOf(key, 0, key.length);
     }
 
     /**
-     * The slot of a key within a buffer. Only what is between the first opening brace and the first closing brace after
-     * it counts, when both are there and something is between them.
+     * Returns the slot of a key, like {@code keyHashSlot}. If the text between the first opening brace and the next
+     * closing brace is not empty, only that hash tag is hashed.
      */
     public static int slotOf(byte[] buffer, int offset, int length) {
         int end = offset + length;
@@ -42,12 +40,12 @@ public final class Slots {
         return crc16(buffer, offset, length) & (COUNT - 1);
     }
 
-    /** CRC16 of the XMODEM kind: polynomial 0x1021, starting from 0. */
+    /** Computes CRC16/XMODEM: polynomial 0x1021, initial value 0. */
     public static int crc16(byte[] buffer, int offset, int length) {
         return wideCrc16(buffer, offset, length) & 0xffff;
     }
 
-    /** {@link #crc16} with what was shifted out of it above its 16 bits. */
+    /** Computes {@link #crc16} without masking the bits that were shifted above the low 16. */
     public static int wideCrc16(byte[] buffer, int offset, int length) {
         int crc = 0;
         for (int i = offset, end = offset + length; i < end; i++) {
@@ -57,8 +55,7 @@ public final class Slots {
     }
 
     /**
-     * The slots shared out over {@code masters} nodes as {@code redis-cli --cluster create} does it, single precision
-     * rounding included.
+     * Divides the slots among masters like {@code redis-cli --cluster create}, including its single-precision rounding.
      *
      * @param masters 1 to {@link #COUNT}
      */

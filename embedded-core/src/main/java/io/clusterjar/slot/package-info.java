@@ -1,6 +1,4 @@
-/**
- * Hash slots: CRC16, hash tags, slot sets.
- */
+/** Hash slots: the key-to-slot mapping in {@link Slots}, and {@link SlotSet}. Depends on no other package. */
 @NullMarked
 package io.clusterjar.slot;
 

@@ -1,18 +1,16 @@
 package io.clusterjar.time;
 
 /**
- * A node's clock.
- *
- * <p>Wall time may be skewed against other nodes and may jump when a test says so; monotonic time never goes back.
- * Both are read on the node's own thread.
+ * A node's clock, read on the node's thread. A test can skew the wall time or make it jump. Monotonic time never
+ * decreases.
  */
 public interface Clock {
-    /** Wall time in milliseconds since the epoch, as this node believes it to be. */
+    /** Returns the node's wall time in milliseconds since the epoch. */
     long nowMs();
 
-    /** Wall time in microseconds since the epoch, as this node believes it to be. */
+    /** Returns the node's wall time in microseconds since the epoch. */
     long nowUs();
 
-    /** Monotonic time in nanoseconds from an arbitrary origin; for measuring durations only. */
+    /** Returns monotonic nanoseconds from an arbitrary origin, for measuring durations. */
     long monotonicNs();
 }

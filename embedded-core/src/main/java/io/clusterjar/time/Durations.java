@@ -28,7 +28,6 @@ public final class Durations {
                 + (rest.isZero() ? "" : seconds(rest));
     }
 
-    /** Formats a number of milliseconds like {@link #format(Duration)}. */
     public static String formatMs(long millis) {
         return format(Duration.ofMillis(millis));
     }

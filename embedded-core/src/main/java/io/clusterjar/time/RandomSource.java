@@ -1,24 +1,23 @@
 package io.clusterjar.time;
 
-/** The chance that node code sees: seeded, one stream per purpose, so that a run can be repeated. */
+/** The randomness port. It is seeded and has one stream per purpose, so that runs are reproducible. */
 public interface RandomSource {
-    /** 64 random bits. */
     long nextLong();
 
-    /** Uniform in {@code [0, bound)}. */
+    /** Returns a uniform value in {@code [0, bound)}. */
     int nextInt(int bound);
 
-    /** Uniform in {@code [0, 1)}. */
+    /** Returns a uniform value in {@code [0, 1)}. */
     double nextDouble();
 
     /**
-     * Chance for what nobody may guess who has seen whatever else was drawn, such as passwords. Where a run is to be repeated
-     * it comes from the seed as well.
+     * Returns a source for passwords and other secrets, which cannot be predicted from the other streams. In a
+     * deterministic run it is also derived from the seed.
      */
     default RandomSource secret() {
         return this;
     }
 
-    /** An independent stream for {@code purpose}; the same seed and purpose give the same stream. */
+    /** Returns an independent stream. The same seed and purpose yield the same stream. */
     RandomSource fork(String purpose);
 }

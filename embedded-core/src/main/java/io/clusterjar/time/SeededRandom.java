@@ -3,11 +3,10 @@ package io.clusterjar.time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chance from a seed: SplitMix64, which is small, fast and the same on every JVM. A fork depends on the seed and on the
- * name of its purpose only, never on how many numbers were drawn, so that one purpose more or less does not reshuffle
- * the rest.
+ * A SplitMix64 generator, which is fast and identical on every JVM. Not thread-safe.
  *
- * <p>Not thread-safe: one owner each.
+ * <p>A fork depends only on the seed and the purpose, not on how many numbers were generated. Adding or removing a
+ * purpose therefore does not affect the other streams.
  */
 public final class SeededRandom implements RandomSource {
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
@@ -19,12 +18,13 @@ public final class SeededRandom implements RandomSource {
     private final @Nullable RandomSource secret;
     private long state;
 
-    /** The stream that belongs to {@code seed}; any value is a good one. */
     public SeededRandom(long seed) {
         this(seed, null);
     }
 
-    /** The same, whose {@link #secret}, and that of its forks, is another source; null for the stream itself. */
+    /**
+     * Creates a generator whose {@link #secret}, also in forks, is the given source. Null selects the stream itself.
+     */
     public SeededRandom(long seed, @Nullable RandomSource secret) {
         this.seed = seed;
         this.secret = secret;
@@ -42,7 +42,7 @@ public final class SeededRandom implements RandomSource {
         if (bound <= 0) {
             throw new IllegalArgumentException("bound=" + bound + " is not positive");
         }
-        // Rejection keeps it uniform: the last, incomplete run of 31-bit values is drawn again.
+        // Rejection sampling: retry in the last, incomplete range of 31-bit values, to stay uniform.
         int bits;
         int value;
         do {

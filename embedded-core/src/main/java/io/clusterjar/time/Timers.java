@@ -1,11 +1,11 @@
 package io.clusterjar.time;
 
-/** Runs tasks later, on the node's own thread, in the order of their deadlines and then of their scheduling. */
+/** Schedules tasks on the node's thread. Tasks run in deadline order, and in scheduling order for equal deadlines. */
 public interface Timers {
     /**
-     * Runs {@code task} once, {@code delayMs} milliseconds of monotonic time from now.
+     * Runs {@code task} once after a delay in monotonic time.
      *
-     * @param delayMs 0 or more; 0 means at the next turn of the loop, never inside this call
+     * @param delayMs 0 or more; 0 means the next event-loop iteration, never within this call
      */
     Timer after(long delayMs, Runnable task);
 
@@ -14,9 +14,9 @@ public interface Timers {
         return new VirtualProcessor(this);
     }
 
-    /** A task that was scheduled. */
+    /** A handle to a scheduled task. */
     interface Timer {
-        /** Forgets the task; without effect when it has run or was cancelled before. */
+        /** Cancels the task. Has no effect if it has already run or been cancelled. */
         void cancel();
     }
 }

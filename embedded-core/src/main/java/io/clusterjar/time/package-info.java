@@ -1,5 +1,6 @@
 /**
- * Time and chance as ports: clocks, timers and seeded random sources. Node code meets neither anywhere else.
+ * The time and randomness ports: {@link Clock}, {@link Timers} and {@link RandomSource}. Node code has no other access
+ * to time or randomness. Depends on no other package.
  */
 @NullMarked
 package io.clusterjar.time;

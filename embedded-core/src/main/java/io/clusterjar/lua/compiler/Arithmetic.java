@@ -2,16 +2,15 @@ package io.clusterjar.lua.compiler;
 
 import io.clusterjar.lua.value.LuaNumbers;
 
-/** Operations whose rules are Lua's: the compiler folds constants by them, the machine runs by them. */
+/** Lua's arithmetic rules, shared by constant folding and the interpreter. */
 public final class Arithmetic {
     private Arithmetic() {}
 
-    /** {@code a - floor(a/b)*b}. */
     public static double mod(double a, double b) {
         return a - Math.floor(a / b) * b;
     }
 
-    /** {@code pow} of C, which differs from Java's at 1 and at -1. */
+    /** Computes C's {@code pow}, which differs from Java's for the bases 1 and -1. */
     public static double pow(double a, double b) {
         return LuaNumbers.power(a, b);
     }

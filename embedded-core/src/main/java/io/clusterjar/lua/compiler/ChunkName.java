@@ -3,19 +3,22 @@ package io.clusterjar.lua.compiler;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.lua.value.LuaString;
 
-/** What a source is called in messages: {@code @file} and {@code =name} by themselves, others by their first line. */
+/**
+ * Formats a chunk name for messages, like {@code luaO_chunkid}. {@code @file} and {@code =name} lose their prefix;
+ * source text is shortened to its first line.
+ */
 final class ChunkName {
     private static final int MAX_BYTES = 60;
     private static final int MAX_BYTES_WHILE_COMPILING = 80;
 
     private ChunkName() {}
 
-    /** As it stands in errors of the program. */
+    /** Returns the form used in run-time errors. */
     static String of(LuaString name) {
         return of(name, MAX_BYTES);
     }
 
-    /** As it stands in errors of the source, which have more room for it. */
+    /** Returns the form used in syntax errors, which can be longer. */
     static String whileCompiling(LuaString name) {
         return of(name, MAX_BYTES_WHILE_COMPILING);
     }

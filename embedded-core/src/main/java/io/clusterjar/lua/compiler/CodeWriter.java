@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Instructions, constants, jumps and registers of one function while it is compiled. */
+/** The code generator for one function ({@code lcode.c}). Manages its instructions, constants, jumps and registers. */
 class CodeWriter {
     private static final int MAX_REGISTERS = 250;
     private static final int NO_REGISTER = Opcode.MAX_A;
-    /** Stands for nil among the keys of constants. */
+    /** Represents nil as a key in the constant map. */
     private static final Object NIL_KEY = new Object();
 
     final Lexer lexer;
@@ -24,9 +24,9 @@ class CodeWriter {
     private final Map<Object, Integer> constantAt = new HashMap<>();
     private final List<@Nullable Object> constants = new ArrayList<>();
 
-    /** The last place that something jumps to. */
+    /** The pc of the last jump target. */
     private int lastTarget = -1;
-    /** Jumps to the next instruction. */
+    /** Pending jumps to the next instruction. */
     private int jumpsHere = NO_JUMP;
 
     private int firstFree;
@@ -36,7 +36,6 @@ class CodeWriter {
         this.lexer = lexer;
     }
 
-    // ---- results
 
     int pc() {
         return pc;
@@ -102,10 +101,10 @@ class CodeWriter {
     }
 
     void nil(int from, int count) {
-        if (pc > lastTarget) { // nothing jumps here
+        if (pc > lastTarget) { // no jump targets this instruction
             if (pc == 0) {
                 if (from >= activeLocals()) {
-                    return; // registers are clean when a function begins
+                    return; // registers are nil on function entry
                 }
             } else {
                 int previous = code[pc - 1];
@@ -142,7 +141,7 @@ class CodeWriter {
     // ---- jumps
 
     int jump() {
-        int waiting = jumpsHere; // they go where this one goes
+        int waiting = jumpsHere; // pending jumps share this jump's target
         jumpsHere = NO_JUMP;
         return join(emitJump(Opcode.JMP, 0), waiting);
     }
@@ -160,7 +159,7 @@ class CodeWriter {
         code[jump] = Opcode.withSbx(code[jump], distance);
     }
 
-    /** Marks the next instruction as a place that is jumped to. */
+    /** Marks the next instruction as a jump target and returns its pc. */
     int label() {
         lastTarget = pc;
         return pc;
@@ -171,12 +170,12 @@ class CodeWriter {
         return distance == NO_JUMP ? NO_JUMP : jump + 1 + distance; // a jump to itself ends the list
     }
 
-    /** The test by which a jump goes, or the jump itself. */
+    /** Returns the pc of the test that controls a jump, or of the jump if it is unconditional. */
     private int control(int jump) {
         return jump >= 1 && Opcode.isTest(Opcode.of(code[jump - 1])) ? jump - 1 : jump;
     }
 
-    /** Whether any jump of the list brings no value of its own. */
+    /** Returns true if any jump in the list does not produce a value. */
     private boolean needsValue(int list) {
         for (int jump = list; jump != NO_JUMP; jump = following(jump)) {
             if (Opcode.of(code[control(jump)]) != Opcode.TESTSET) {
@@ -204,7 +203,10 @@ class CodeWriter {
         }
     }
 
-    /** Jumps that bring their value into {@code register} go to {@code withValue}, the others to {@code without}. */
+    /**
+     * Patches a jump list. Jumps that store their value in {@code register} target {@code withValue}; the others target
+     * {@code without}.
+     */
     private void patch(int list, int withValue, int register, int without) {
         int jump = list;
         while (jump != NO_JUMP) {
@@ -299,12 +301,12 @@ class CodeWriter {
         return constant(text, text);
     }
 
-    /** Zero and minus zero are one constant: the one that came first. */
+    /** Returns the constant index of a number. 0 and -0 share one constant, whichever came first. */
     int constant(double number) {
         return constant(number == 0 ? (Object) 0.0 : number, number);
     }
 
-    // ---- expressions become code
+    // ---- expressions
 
     void setResults(Expression e, int count) {
         if (e.kind == Expression.Kind.CALL) {
@@ -324,7 +326,7 @@ class CodeWriter {
         }
     }
 
-    /** Reads variables: afterwards it is a value. */
+    /** Emits the load of a variable, turning the expression into a value ({@code luaK_dischargevars}). */
     void readVariable(Expression e) {
         switch (e.kind) {
             case LOCAL -> e.become(Expression.Kind.FIXED, e.info);
@@ -336,7 +338,7 @@ class CodeWriter {
                 e.become(Expression.Kind.RELOCATABLE, emit(Opcode.GETTABLE, 0, e.info, e.key));
             }
             case CALL, VARARG -> setOneResult(e);
-            default -> {} // it is one
+            default -> {} // already a value
         }
     }
 
@@ -355,7 +357,7 @@ class CodeWriter {
                 }
             }
             default -> {
-                return; // nothing to put anywhere
+                return; // no value to store
             }
         }
         e.become(Expression.Kind.FIXED, register);
@@ -424,7 +426,7 @@ class CodeWriter {
         }
     }
 
-    /** As an operand: a constant if it is one and there is room, else a register. */
+    /** Returns an RK operand: a constant if the expression is one and its index fits, otherwise a register. */
     int operand(Expression e) {
         asValue(e);
         if (constants.size() <= Opcode.MAX_OPERAND_CONSTANT) {
@@ -499,7 +501,7 @@ class CodeWriter {
         return jumpIf(Opcode.TESTSET, NO_REGISTER, e.info, condition ? 1 : 0);
     }
 
-    /** Code after it runs when it is true. */
+    /** Emits code that falls through if the expression is true ({@code luaK_goiftrue}). */
     void goOnWhenTrue(Expression e) {
         readVariable(e);
         int jump =
@@ -606,12 +608,12 @@ class CodeWriter {
         a.become(Expression.Kind.JUMP, jump);
     }
 
-    /** The operator was read, its second operand was not. */
+    /** Prepares the first operand before the second is parsed. */
     void infix(Operator operator, Expression first) {
         switch (operator) {
             case AND -> goOnWhenTrue(first);
             case OR -> goOnWhenFalse(first);
-            case CONCAT -> intoNext(first); // its operands lie beside each other
+            case CONCAT -> intoNext(first); // the operands must be in consecutive registers
             default -> {
                 if (!operator.isArithmetic() || !first.isPlainNumber()) {
                     operand(first);
@@ -620,7 +622,7 @@ class CodeWriter {
         }
     }
 
-    /** Both operands were read; the result is {@code first}. */
+    /** Emits a binary operation and leaves the result in {@code first}. */
     void postfix(Operator operator, Expression first, Expression second) {
         switch (operator) {
             case AND -> {

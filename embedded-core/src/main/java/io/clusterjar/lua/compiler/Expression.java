@@ -1,22 +1,21 @@
 package io.clusterjar.lua.compiler;
 
 /**
- * An expression that was read and may not have a register yet: code for it is put off until it is known where its value
- * has to go. Jumps that leave it with a value are lists, chained through their own targets.
+ * A parsed expression whose code is deferred until its destination is known ({@code expdesc}). Pending jumps form
+ * linked lists through their target fields.
  */
 final class Expression {
-    /** No jump; the end of a list of jumps. */
+    /** Terminates a jump list. */
     static final int NO_JUMP = -1;
 
     enum Kind {
-        /** Nothing: an empty list of expressions. */
+        /** An empty expression list. */
         VOID,
         NIL,
         TRUE,
         FALSE,
         /** Constant {@code info}. */
         CONSTANT,
-        /** {@code number}. */
         NUMBER,
         /** Register {@code info}. */
         LOCAL,
@@ -24,17 +23,17 @@ final class Expression {
         UPVALUE,
         /** The global whose name is constant {@code info}. */
         GLOBAL,
-        /** The table in register {@code info} at register or constant {@code key}. */
+        /** The table in register {@code info}, indexed by RK operand {@code key}. */
         INDEXED,
-        /** A comparison: instruction {@code info} jumps by it. */
+        /** A comparison whose jump is instruction {@code info}. */
         JUMP,
-        /** Instruction {@code info} can put it into any register. */
+        /** The result of instruction {@code info}, whose target register is still open. */
         RELOCATABLE,
-        /** It is in register {@code info}. */
+        /** A value in register {@code info}. */
         FIXED,
-        /** A call, instruction {@code info}. */
+        /** The call at instruction {@code info}. */
         CALL,
-        /** {@code ...}, instruction {@code info}. */
+        /** The {@code ...} at instruction {@code info}. */
         VARARG
     }
 
@@ -42,9 +41,7 @@ final class Expression {
     int info;
     int key;
     double number;
-    /** Jumps taken when it is true. */
     int whenTrue = NO_JUMP;
-    /** Jumps taken when it is false. */
     int whenFalse = NO_JUMP;
 
     Expression() {}
@@ -60,7 +57,7 @@ final class Expression {
         whenFalse = NO_JUMP;
     }
 
-    /** Turns to another kind and keeps its jumps. */
+    /** Changes the kind but keeps the jump lists. */
     void become(Kind newKind, int newInfo) {
         kind = newKind;
         info = newInfo;
@@ -83,7 +80,7 @@ final class Expression {
         return kind == Kind.NUMBER && !hasJumps();
     }
 
-    /** Whether it may have any number of values. */
+    /** Returns true if the expression can yield any number of values. */
     boolean isOpen() {
         return kind == Kind.CALL || kind == Kind.VARARG;
     }

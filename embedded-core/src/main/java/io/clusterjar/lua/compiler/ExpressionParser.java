@@ -4,11 +4,14 @@ import io.clusterjar.lua.compiler.Expression.Kind;
 import io.clusterjar.lua.value.LuaString;
 import org.jspecify.annotations.Nullable;
 
-/** Reads expressions, functions and table constructors among them, and what all of the grammar is read by. */
+/**
+ * Parses expressions, including function bodies and table constructors, and provides the token helpers for
+ * {@link Parser}.
+ */
 abstract class ExpressionParser {
-    /** As many values as there are. */
+    /** A variable number of values ({@code LUA_MULTRET}). */
     static final int OPEN = -1;
-    /** How deeply constructs may be nested, and calls of C functions with them. */
+    /** Limit on syntactic nesting plus nested C calls ({@code LUAI_MAXCCALLS}). */
     static final int MAX_DEPTH = 200;
 
     private static final LuaString SELF = LuaString.of("self");
@@ -26,7 +29,7 @@ abstract class ExpressionParser {
 
     abstract void chunk();
 
-    // ---- grammar
+    // ---- token helpers
 
     final void deeper() {
         if (++depth > MAX_DEPTH) {
@@ -84,7 +87,7 @@ abstract class ExpressionParser {
 
     // ---- lists
 
-    /** Reads a list; all but the last have got registers. */
+    /** Parses an expression list and returns its length. All but the last expression are placed in registers. */
     final int expressions(Expression last) {
         int count = 1;
         expression(last);
@@ -102,11 +105,14 @@ abstract class ExpressionParser {
         scope.intoNext(e);
     }
 
-    /** Makes {@code wanted} values of {@code count} expressions, of which {@code last} has no register yet. */
+    /**
+     * Adjusts {@code count} expressions to {@code wanted} values ({@code adjust_assign}). {@code last} has no register
+     * yet.
+     */
     final void adjust(int wanted, int count, Expression last) {
         int missing = wanted - count;
         if (last.isOpen()) {
-            missing = Math.max(0, missing + 1); // it gives what is missing, and itself
+            missing = Math.max(0, missing + 1); // it supplies its own value and the missing ones
             scope.setResults(last, missing);
             if (missing > 1) {
                 scope.reserve(missing - 1);
@@ -129,7 +135,9 @@ abstract class ExpressionParser {
         binary(into, 0);
     }
 
-    /** Reads operators that bind more strongly than {@code limit}; the first that does not. */
+    /**
+     * Parses operators with a priority above {@code limit}. Returns the first operator that is not consumed, or null.
+     */
     private @Nullable Operator binary(Expression into, int limit) {
         deeper();
         switch (lexer.token()) {
@@ -213,7 +221,7 @@ abstract class ExpressionParser {
         }
     }
 
-    /** A name or something in parentheses, with all fields, keys and calls that follow. */
+    /** Parses a name or parenthesised expression with all following fields, indexes and calls. */
     final void suffixed(Expression into) {
         prefix(into);
         while (true) {
@@ -290,7 +298,7 @@ abstract class ExpressionParser {
         }
         function.set(Kind.CALL, scope.emit(Opcode.CALL, base, count + 1, 2));
         scope.lineOfLast(line);
-        scope.firstFree(base + 1); // the function and its arguments are gone, one result is there
+        scope.firstFree(base + 1); // the call replaces the function and its arguments with one result
     }
 
     // ---- functions
@@ -336,10 +344,10 @@ abstract class ExpressionParser {
 
     // ---- table constructors
 
-    /** A table constructor while it is read. */
+    /** The state of a table constructor ({@code ConsControl}). */
     private static final class Fields {
         final Expression table;
-        /** The last value of the list, not stored yet. */
+        /** The last list item, not yet stored. */
         final Expression last = new Expression();
 
         int listed;
@@ -415,7 +423,7 @@ abstract class ExpressionParser {
         if (fields.last.isOpen()) {
             scope.setResults(fields.last, OPEN);
             scope.setList(fields.table.info, fields.listed, OPEN);
-            fields.listed--; // nobody knows how many it gives
+            fields.listed--; // its number of values is unknown
         } else {
             if (fields.last.kind != Kind.VOID) {
                 scope.intoNext(fields.last);

@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A function while it is compiled: its variables, its blocks, and the functions around it. */
+/** The compile-time state of a function: locals, upvalues and blocks ({@code FuncState}). */
 final class FunctionScope extends CodeWriter {
     private static final int MAX_LOCALS = 200;
     private static final int MAX_UPVALUES = 60;
 
-    /** A block, and what has to happen at its end. */
+    /** A lexical block and its pending breaks. */
     static final class Block {
         final @Nullable Block outer;
         final boolean breakable;
         private final int locals;
         int breaks = NO_JUMP;
-        /** Whether a function within uses a variable of it. */
+        /** True if a nested function captures one of its locals. */
         boolean captured;
 
         Block(@Nullable Block outer, boolean breakable, int locals) {
@@ -28,7 +28,7 @@ final class FunctionScope extends CodeWriter {
         }
     }
 
-    /** A variable of a function around: a local of it, or one of its own upvalues. */
+    /** An upvalue, which refers to a local or an upvalue of the enclosing function. */
     private record Capture(boolean local, int index, LuaString name) {}
 
     private static final class Variable {
@@ -44,7 +44,7 @@ final class FunctionScope extends CodeWriter {
     final @Nullable FunctionScope outer;
     private final int line;
     private final List<Variable> variables = new ArrayList<>();
-    /** Those that are alive, and behind them those that are about to be. */
+    /** The active locals, followed by those that are declared but not yet in scope. */
     private final List<Variable> active = new ArrayList<>();
 
     private int activeCount;
@@ -102,7 +102,7 @@ final class FunctionScope extends CodeWriter {
         return activeCount;
     }
 
-    /** Announces the {@code ahead}-th variable that is about to begin. */
+    /** Declares a local that is not yet in scope, at position {@code ahead} after the active ones. */
     void declare(LuaString name, int ahead) {
         checkLimit(activeCount + ahead + 1, MAX_LOCALS, "local variables");
         Variable variable = new Variable(name);
@@ -119,7 +119,7 @@ final class FunctionScope extends CodeWriter {
         }
     }
 
-    /** The newest local is known from here on, not only from where its value is there. */
+    /** Starts the debug range of the newest local at the current pc. */
     void newestKnownFromHere() {
         active.get(activeCount - 1).from = pc();
     }
@@ -139,7 +139,7 @@ final class FunctionScope extends CodeWriter {
         return -1;
     }
 
-    /** Finds a variable by its name, here or in the functions around. */
+    /** Resolves a name to a local, an upvalue or a global. */
     void resolve(LuaString name, Expression into) {
         if (!find(name, into, true)) {
             into.set(Expression.Kind.GLOBAL, constant(name));
@@ -185,7 +185,6 @@ final class FunctionScope extends CodeWriter {
         return captures.size() - 1;
     }
 
-    // ---- functions within
 
     void closure(Prototype function, FunctionScope compiled, Expression into) {
         functions.add(function);
@@ -215,7 +214,6 @@ final class FunctionScope extends CodeWriter {
         patchHere(left.breaks);
     }
 
-    /** Leaves the loop around. */
     void breakLoop() {
         boolean captured = false;
         Block loop = block;

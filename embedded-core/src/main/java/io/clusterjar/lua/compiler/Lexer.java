@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Cuts a source into tokens. A token of one character is that character; the others have numbers above all of them. */
+/**
+ * Splits source into tokens ({@code llex.c}). A single-character token is that character's code; the others start at
+ * 257.
+ */
 final class Lexer {
     static final int AND = 257;
     static final int BREAK = 258;
@@ -44,7 +47,7 @@ final class Lexer {
     static final int NAME = 285;
     static final int STRING = 286;
     static final int EOS = 287;
-    /** For errors that are not about a token. */
+    /** For errors that do not refer to a token. */
     static final int NO_TOKEN = 0;
 
     private static final List<String> TEXTS = List.of(
@@ -92,16 +95,16 @@ final class Lexer {
     private final LuaString name;
     private final String chunk;
     private final Supplier<byte[]> pieces;
-    /** The piece that is being read. */
+    /** The current piece of the source. */
     private byte[] source;
 
     private int position;
     private int current;
-    /** What was read of the token, or of the one before when that was a single character: for messages. */
+    /** The text of the token being scanned, also used in error messages. */
     private final Buffer buffer = new Buffer();
 
     private int line = 1;
-    /** The line of the token before. */
+    /** The line of the previous token. */
     private int lastLine = 1;
 
     private int token;
@@ -113,7 +116,7 @@ final class Lexer {
     private LuaString aheadString = LuaString.EMPTY;
 
     private static final class Buffer extends ByteArrayOutputStream {
-        /** As C sees it: up to the first zero. */
+        /** Returns the text up to the first NUL, like a C string. */
         String text() {
             int end = 0;
             while (end < count && buf[end] != 0) {
@@ -135,9 +138,8 @@ final class Lexer {
         step();
     }
 
-    // ---- for the parser
 
-    /** The name of the source, as it stands in errors of the program. */
+    /** Returns the chunk name used in run-time errors. */
     String chunk() {
         return chunk;
     }
@@ -174,7 +176,6 @@ final class Lexer {
         }
     }
 
-    /** The token after this one. */
     int lookAhead() {
         double numberNow = number;
         LuaString stringNow = string;
@@ -200,7 +201,7 @@ final class Lexer {
         return near == NAME || near == STRING || near == NUMBER ? buffer.text() : text(near);
     }
 
-    /** How messages call a token. */
+    /** Returns the text of a token for error messages. */
     static String text(int token) {
         if (token >= AND) {
             return TEXTS.get(token - AND);
@@ -210,7 +211,6 @@ final class Lexer {
                 : new String(new byte[] {(byte) token}, StandardCharsets.ISO_8859_1);
     }
 
-    // ---- characters
 
     private void step() {
         current = position < source.length ? source[position++] & 0xff : nextPiece();
@@ -260,7 +260,6 @@ final class Lexer {
         return true;
     }
 
-    // ---- tokens
 
     private int scan() {
         buffer.reset();
@@ -368,7 +367,7 @@ final class Lexer {
         step();
         if (current == '[') {
             int level = longBracket();
-            buffer.reset(); // longBracket may have dirtied it
+            buffer.reset(); // longBracket may have written to it
             if (level >= 0) {
                 longString(level, true);
                 buffer.reset();
@@ -380,7 +379,10 @@ final class Lexer {
         }
     }
 
-    /** Reads {@code [==} up to the second bracket: the number of signs; -1 for a lone bracket, less for a broken one. */
+    /**
+     * Scans a long bracket up to its second bracket. Returns the number of {@code =} signs, -1 for a single bracket, or
+     * less if it is malformed.
+     */
     private int longBracket() {
         int count = 0;
         int bracket = current;
@@ -460,7 +462,7 @@ final class Lexer {
                 save('\n');
                 newLine();
             }
-            case END_OF_SOURCE -> {} // the loop says what is wrong
+            case END_OF_SOURCE -> {} // the caller reports the error
             default -> {
                 if (!isDigit(current)) {
                     saveAndStep();

@@ -1,7 +1,7 @@
 package io.clusterjar.lua.compiler;
 
 /**
- * Lua 5.1's instructions: what they do, and how their fields lie in 32 bits.
+ * The Lua 5.1 instruction set and its 32-bit encoding ({@code lopcodes.h}).
  *
  * <pre>
  * 31       23 22       14 13      6 5      0
@@ -9,7 +9,7 @@ package io.clusterjar.lua.compiler;
  * |         Bx           |    A    | opcode |
  * </pre>
  *
- * R(x) is a register, K(x) a constant, RK(x) a constant when bit 8 of x is set and else a register.
+ * <p>R(x) is a register and K(x) a constant. RK(x) is a constant if bit 8 of x is set, otherwise a register.
  */
 public final class Opcode {
     /** {@code R(A) := R(B)}. */
@@ -32,11 +32,11 @@ public final class Opcode {
     public static final int SETUPVAL = 8;
     /** {@code R(A)[RK(B)] := RK(C)}. */
     public static final int SETTABLE = 9;
-    /** {@code R(A) := {}}, with room for B and C values, as floating bytes. */
+    /** {@code R(A) := {}}, with array size B and hash size C as floating-point bytes. */
     public static final int NEWTABLE = 10;
     /** {@code R(A+1) := R(B); R(A) := R(B)[RK(C)]}. */
     public static final int SELF = 11;
-    /** {@code R(A) := RK(B) + RK(C)}; so the next five. */
+    /** {@code R(A) := RK(B) + RK(C)}. The next five opcodes have the same form. */
     public static final int ADD = 12;
 
     public static final int SUB = 13;
@@ -54,7 +54,7 @@ public final class Opcode {
     public static final int CONCAT = 21;
     /** {@code pc += sBx}. */
     public static final int JMP = 22;
-    /** {@code if ((RK(B) == RK(C)) ~= A) pc++}; so the next two. */
+    /** {@code if ((RK(B) == RK(C)) ~= A) pc++}. The next two opcodes have the same form. */
     public static final int EQ = 23;
 
     public static final int LT = 24;
@@ -63,11 +63,11 @@ public final class Opcode {
     public static final int TEST = 26;
     /** {@code if (bool(R(B)) == C) R(A) := R(B) else pc++}. */
     public static final int TESTSET = 27;
-    /** {@code R(A), ... := R(A)(R(A+1), ...)}: B - 1 arguments, C - 1 results; 0 is up to the top. */
+    /** {@code R(A), ... := R(A)(R(A+1), ...)}: B - 1 arguments, C - 1 results; 0 means up to the top. */
     public static final int CALL = 28;
     /** {@code return R(A)(R(A+1), ...)}. */
     public static final int TAILCALL = 29;
-    /** {@code return R(A), ...}: B - 1 values; 0 is up to the top. */
+    /** {@code return R(A), ...}: B - 1 values; 0 means up to the top. */
     public static final int RETURN = 30;
     /** {@code R(A) += R(A+2); if (R(A) <= R(A+1)) { pc += sBx; R(A+3) := R(A) }}. */
     public static final int FORLOOP = 31;
@@ -75,20 +75,25 @@ public final class Opcode {
     public static final int FORPREP = 32;
     /** {@code R(A+3), ... := R(A)(R(A+1), R(A+2)); if (R(A+3) ~= nil) R(A+2) := R(A+3) else pc++}: C results. */
     public static final int TFORLOOP = 33;
-    /** {@code R(A)[(C-1)*50+i] := R(A+i)}, {@code 1 <= i <= B}; C 0 is in the next word, B 0 up to the top. */
+    /**
+     * {@code R(A)[(C-1)*50+i] := R(A+i)}, {@code 1 <= i <= B}. If C is 0, the next word holds it. B = 0 means up to the
+     * top.
+     */
     public static final int SETLIST = 34;
-    /** Closes the upvalues from R(A) on. */
+    /** Closes the upvalues of R(A) and above. */
     public static final int CLOSE = 35;
-    /** {@code R(A) := closure of prototype Bx}; a word for each upvalue follows: MOVE is a local, GETUPVAL one of ours. */
+    /**
+     * {@code R(A) := closure of prototype Bx}. One word per upvalue follows: MOVE for a local, GETUPVAL for an upvalue.
+     */
     public static final int CLOSURE = 36;
-    /** {@code R(A), ... := ...}: B - 1 values; 0 is all. */
+    /** {@code R(A), ... := ...}: B - 1 values; 0 means all. */
     public static final int VARARG = 37;
-    /** Not one of Lua's: stands for an instruction that is shown once a listener has heard of its line. */
+    /** Not in standard Lua. Runs the line hook, which then patches in the real instruction. */
     public static final int LINE = 38;
 
-    /** The bit of an operand that makes it a constant. */
+    /** The bit that marks an RK operand as a constant. */
     public static final int CONSTANT = 1 << 8;
-    /** The greatest constant that an operand can name. */
+    /** The largest constant index that fits in an RK operand. */
     static final int MAX_OPERAND_CONSTANT = CONSTANT - 1;
 
     static final int MAX_A = (1 << 8) - 1;
@@ -96,7 +101,7 @@ public final class Opcode {
     static final int MAX_BX = (1 << 18) - 1;
     private static final int MAX_SBX = MAX_BX >> 1;
 
-    /** How many values of a table constructor {@link #SETLIST} stores at a time. */
+    /** Maximum values stored by one {@link #SETLIST}. */
     public static final int FIELDS_PER_FLUSH = 50;
 
     private Opcode() {}
@@ -113,32 +118,27 @@ public final class Opcode {
         return abx(opcode, a, sbx + MAX_SBX);
     }
 
-    /** Which instruction. */
+    /** Returns the opcode of an instruction. */
     public static int of(int instruction) {
         return instruction & 0x3f;
     }
 
-    /** Field A. */
     public static int a(int instruction) {
         return instruction >>> 6 & 0xff;
     }
 
-    /** Field B. */
     public static int b(int instruction) {
         return instruction >>> 23;
     }
 
-    /** Field C. */
     public static int c(int instruction) {
         return instruction >>> 14 & 0x1ff;
     }
 
-    /** Fields B and C as one. */
     public static int bx(int instruction) {
         return instruction >>> 14;
     }
 
-    /** Fields B and C as one, with a sign. */
     public static int sbx(int instruction) {
         return (instruction >>> 14) - MAX_SBX;
     }
@@ -167,12 +167,12 @@ public final class Opcode {
         return instruction & 0x3fff | (sbx + MAX_SBX) << 14;
     }
 
-    /** Whether the instruction after it is a jump that belongs to it. */
+    /** Returns true for a test, which is always followed by its jump. */
     public static boolean isTest(int opcode) {
         return opcode >= EQ && opcode <= TESTSET;
     }
 
-    /** A floating byte, {@code eeeeexxx}: {@code 1xxx * 2^(eeeee-1)}, at least {@code size}. */
+    /** Rounds a size up to a floating-point byte {@code eeeeexxx}, which means {@code 1xxx * 2^(eeeee-1)}. */
     static int floatingByte(int size) {
         int mantissa = size;
         int exponent = 0;
@@ -183,7 +183,6 @@ public final class Opcode {
         return mantissa < 8 ? mantissa : exponent + 1 << 3 | mantissa - 8;
     }
 
-    /** The size that a floating byte stands for. */
     public static int fromFloatingByte(int value) {
         int exponent = value >> 3 & 31;
         return exponent == 0 ? value : (value & 7) + 8 << exponent - 1;

@@ -2,7 +2,7 @@ package io.clusterjar.lua.compiler;
 
 import org.jspecify.annotations.Nullable;
 
-/** A binary operator: how strongly it binds on either side, and the instruction for it. */
+/** A binary operator with its left and right priority and its opcode. */
 enum Operator {
     ADD(6, 6, Opcode.ADD),
     SUB(6, 6, Opcode.SUB),
@@ -20,7 +20,6 @@ enum Operator {
     AND(2, 2, -1),
     OR(1, 1, -1);
 
-    /** How strongly {@code not}, {@code #} and the minus sign bind. */
     static final int UNARY_PRIORITY = 8;
 
     final int left;

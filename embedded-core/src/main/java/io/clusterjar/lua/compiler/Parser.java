@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compiles a chunk of Lua 5.1 in one pass: each construct is turned into code as it is read. Expressions are read by
- * {@link ExpressionParser}.
+ * A single-pass Lua 5.1 compiler ({@code lparser.c}). This class parses statements; {@link ExpressionParser} parses
+ * expressions.
  */
 public final class Parser extends ExpressionParser {
     private static final LuaString FOR_INDEX = LuaString.of("(for index)");
@@ -27,7 +27,7 @@ public final class Parser extends ExpressionParser {
         super(lexer, depth);
     }
 
-    /** Compiles a chunk that is there as a whole, see {@link #compile(LuaString, Supplier, int)}. */
+    /** Compiles a complete source string. See {@link #compile(LuaString, Supplier, int)}. */
     public static Prototype compile(LuaString name, LuaString source, int depth) {
         Iterator<byte[]> once = List.of(source.bytes()).iterator();
         return compile(name, () -> once.hasNext() ? once.next() : Bytes.EMPTY, depth);
@@ -36,11 +36,10 @@ public final class Parser extends ExpressionParser {
     /**
      * Compiles a chunk.
      *
-     * @param name {@code @file}, {@code =name}, or the source itself
-     * @param pieces the source, asked for piece by piece as it is read; after the last one they are empty
-     * @param depth how many calls of C functions there are already: together with the nesting of the source they have a
-     *     limit
-     * @throws LuaError what is wrong with it, as {@code chunk:line: message near 'token'}
+     * @param name {@code @file}, {@code =name} or the source text
+     * @param pieces supplies the source on demand, then empty arrays
+     * @param depth the number of active C calls, which share a limit with syntactic nesting
+     * @throws LuaError for a syntax error, as {@code chunk:line: message near 'token'}
      */
     public static Prototype compile(LuaString name, Supplier<byte[]> pieces, int depth) {
         Lexer lexer = new Lexer(name, pieces);
@@ -81,7 +80,7 @@ public final class Parser extends ExpressionParser {
         scope.leave();
     }
 
-    /** Whether it was one that ends a block. */
+    /** Parses a statement. Returns true if it must be the last in its block. */
     private boolean statement() {
         int line = lexer.line();
         switch (lexer.token()) {
@@ -117,7 +116,7 @@ public final class Parser extends ExpressionParser {
         return false;
     }
 
-    /** Reads a condition; the jumps that are taken when it does not hold. */
+    /** Parses a condition. Returns the jumps taken when it is false. */
     private int condition() {
         Expression e = new Expression();
         expression(e);
@@ -176,7 +175,7 @@ public final class Parser extends ExpressionParser {
         lexer.next();
         chunk();
         expectMatch(Lexer.UNTIL, Lexer.REPEAT, line);
-        int again = condition(); // within the block: it sees its locals
+        int again = condition(); // parsed inside the block, whose locals it can use
         if (!body.captured) {
             scope.leave();
             scope.patch(again, start);
@@ -236,7 +235,7 @@ public final class Parser extends ExpressionParser {
         Expression e = new Expression();
         int count = expressions(e);
         adjust(3, count, e);
-        scope.checkRegisters(3); // for the generator's call
+        scope.checkRegisters(3); // space to call the iterator
         forBody(base, line, variables - 3, false);
     }
 
@@ -319,7 +318,7 @@ public final class Parser extends ExpressionParser {
 
     // ---- assignments and calls
 
-    /** A variable on the left side of an assignment, and those before it. */
+    /** A linked list of assignment targets, last first. */
     private record Target(@Nullable Target previous, Expression variable) {}
 
     private void expressionStatement() {
@@ -364,7 +363,7 @@ public final class Parser extends ExpressionParser {
         scope.store(variable, value);
     }
 
-    /** A local that is assigned to and indexes an earlier target: that one uses a copy of what it was before. */
+    /** Makes earlier targets use a copy of a local that the same statement assigns ({@code check_conflict}). */
     private void keepFromChange(Target targets, int local) {
         int copy = scope.firstFree();
         boolean conflict = false;

@@ -5,23 +5,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function as it was compiled. Never changes, so any number of closures and machines may share it.
+ * A compiled function. Immutable, so closures and VMs can share it.
  *
- * @param chunk the name of its source, as it stands in error messages
- * @param line where it begins; 0 for a whole chunk
- * @param lastLine where it ends
- * @param parameters how many named parameters it has
- * @param isVararg whether it takes any number of arguments
- * @param needsArg whether it has a local {@code arg} for those beyond the named ones
- * @param registers how many registers it needs
- * @param code instructions, see {@link Opcode}
- * @param lines the line of each instruction
+ * @param chunk the source name used in error messages
+ * @param line the first line; 0 for a main chunk
+ * @param parameters the number of named parameters
+ * @param needsArg true if the varargs are also collected in the local table {@code arg}
+ * @param code the {@link Opcode} instructions
+ * @param lines the source line of each instruction
  * @param constants nil, booleans, numbers and strings
- * @param functions those within it
- * @param locals local variables in the order in which they begin
- * @param upvalues names of the variables of functions around it that it uses
+ * @param functions the nested functions
+ * @param locals the local variables in declaration order
+ * @param upvalues the names of the captured variables
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares them, and the machine reads them without a copy
+@SuppressWarnings("ArrayRecordComponent") // never compared, and the VM reads the arrays without copying
 public record Prototype(
         String chunk,
         int line,
@@ -37,10 +34,10 @@ public record Prototype(
         List<Local> locals,
         List<LuaString> upvalues) {
 
-    /** A local variable, and the instructions between which it lives. */
+    /** A local variable and the pc range in which it is active. */
     public record Local(LuaString name, int from, int to) {}
 
-    /** The name of the local variable that register {@code register} is at instruction {@code pc}; null if none. */
+    /** Returns the name of the local in a register at {@code pc}, or null. */
     public @Nullable LuaString localName(int register, int pc) {
         int left = register;
         for (Local local : locals) {

@@ -1,7 +1,9 @@
 /**
- * From source to code: lexer, parser, and the instructions of Lua 5.1's own machine. Registers, constants and lines are
- * given out as the reference implementation does, because scripts can see it: in the names within error messages, in the
- * order of evaluation, in what is too much for one function. Knows nothing of how code runs.
+ * Compiles Lua source to Lua 5.1 bytecode. {@link Parser} produces a {@link Prototype} of {@link Opcode} instructions.
+ * Does not depend on the interpreter.
+ *
+ * <p>Registers, constants and lines are assigned as in the reference implementation, because scripts can observe them
+ * in error messages, evaluation order and function size limits.
  */
 @NullMarked
 package io.clusterjar.lua.compiler;

@@ -6,16 +6,15 @@ import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 
-/** The library {@code bit}: Lua BitOp 1.0.2, operations on the 32 lowest bits of numbers. */
+/** The {@code bit} library (Lua BitOp 1.0.2), which operates on the low 32 bits of numbers. */
 public final class BitLibrary {
-    /** Added to a number it leaves the number's 32 lowest bits at the end of the mantissa, rounded to even. */
+    /** Adding this rounds a number to even and leaves its low 32 bits at the end of the mantissa. */
     private static final double TO_MANTISSA = 0x1.8p52;
 
     private static final int HEX_DIGITS = 8;
 
     private BitLibrary() {}
 
-    /** The table of its functions. */
     public static LuaTable open() {
         LuaTable table = new LuaTable(0, 12);
         LateFunction.add(
@@ -45,7 +44,8 @@ public final class BitLibrary {
         return (int) Double.doubleToRawLongBits(call.number(index) + TO_MANTISSA);
     }
 
-    // The first argument is looked at first, then the others from the last one on: that decides which error comes.
+    // As in BitOp, the first argument is checked first and the rest in reverse order. This determines which error is
+    // raised.
 
     private static void and(LuaCall call) {
         int bits = bits(call, 1);

@@ -1,6 +1,6 @@
 package io.clusterjar.lua.library;
 
-/** The classes of bytes in the C locale, as patterns name them. */
+/** The character classes of Lua patterns, in the C locale. */
 final class CharacterClasses {
     private static final int LETTER = 1;
     private static final int DIGIT = 2;
@@ -13,7 +13,7 @@ final class CharacterClasses {
     private static final int ZERO = 256;
 
     private static final short[] CLASSES = new short[256];
-    /** What each letter of a pattern stands for, in lower case; 0 for those that stand for themselves. */
+    /** The class bits for each pattern letter, in either case; 0 for a literal character. */
     private static final short[] NAMED = new short[256];
 
     static {
@@ -52,7 +52,7 @@ final class CharacterClasses {
         return c >= '0' && c <= '9';
     }
 
-    /** Whether {@code c} is of the class that {@code %name} stands for: the others for a capital. */
+    /** Returns true if {@code c} matches {@code %name}. An upper-case name selects the complement. */
     static boolean matches(int c, int name) {
         int classes = NAMED[name];
         return classes == 0 ? name == c : (CLASSES[c] & classes) != 0 == name >= 'a';

@@ -7,14 +7,14 @@ import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.NumberText;
 
 /**
- * One call of {@code string.format}: the layouts of C's {@code printf} as far as Lua lets them through. As there, a
- * zero byte ends what an item puts, but for {@code %q} and long strings.
+ * One call of {@code string.format}, which supports a subset of C's {@code printf}. As in C, a NUL byte ends an item's
+ * output, except for {@code %q} and long strings.
  */
 final class FormattedText {
     private static final int ESCAPE = '%';
     private static final int MAX_FLAGS = 5;
     private static final int DEFAULT_PRECISION = 6;
-    /** From this length on a string without precision is added as it is, whatever the width. */
+    /** A string of at least this length is copied unformatted if it has no precision. */
     private static final int LONG_STRING = 100;
 
     private static final int LEFT = 1;
@@ -34,13 +34,13 @@ final class FormattedText {
     private final TextBuilder out;
     private int at;
 
-    // the item at hand
+    // the current format item
     private int flags;
     private int width;
-    /** How many digits or bytes, or -1 when that is not said. */
+    /** -1 if not specified. */
     private int precision;
 
-    /** Where numbers are written before their width is known. */
+    /** Scratch buffer for a number before it is padded. */
     private byte[] text = Bytes.EMPTY;
 
     FormattedText(LuaCall call) {
@@ -140,7 +140,7 @@ final class FormattedText {
         }
     }
 
-    // ---- texts
+    // ---- strings
 
     private void putCharacter(int c) {
         if (!is(LEFT)) {
@@ -173,7 +173,7 @@ final class FormattedText {
         }
     }
 
-    /** A string as a script could write it. */
+    /** Writes {@code %q}: a Lua string literal. */
     private void putQuoted(byte[] string) {
         out.add('"');
         for (byte c : string) {
@@ -203,7 +203,7 @@ final class FormattedText {
     }
 
     private void putSigned(long value) {
-        putWhole(sign(value < 0), Math.abs(value), 10, 'd'); // the least long is its own size without a sign
+        putWhole(sign(value < 0), Math.abs(value), 10, 'd'); // abs(Long.MIN_VALUE) is correct as unsigned
     }
 
     private void putUnsigned(long value, int conversion) {
@@ -214,7 +214,7 @@ final class FormattedText {
         putWhole(prefix, value, conversion == 'u' ? 10 : conversion == 'o' ? 8 : 16, conversion);
     }
 
-    /** Puts a number without sign: what is before its digits, zeros up to the precision, the digits. */
+    /** Writes an unsigned integer: the prefix, zeros up to the precision, then the digits. */
     private void putWhole(byte[] prefix, long value, int radix, int conversion) {
         byte[] digits = new byte[22];
         int start = digits.length;

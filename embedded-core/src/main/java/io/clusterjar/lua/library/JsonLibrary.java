@@ -7,13 +7,12 @@ import io.clusterjar.lua.value.LuaPointer;
 import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 
-/** The library {@code cjson}: Lua CJSON 2.1.0, values as JSON and the reverse. Each instance has settings of its own. */
+/** The {@code cjson} library (Lua CJSON 2.1.0). Each instance has its own settings. */
 public final class JsonLibrary {
     private final JsonSettings settings = new JsonSettings();
 
     private JsonLibrary() {}
 
-    /** The table of its functions. */
     public static LuaTable open() {
         JsonLibrary library = new JsonLibrary();
         LuaTable table = new LuaTable();

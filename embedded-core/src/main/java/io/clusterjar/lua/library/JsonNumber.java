@@ -3,13 +3,13 @@ package io.clusterjar.lua.library;
 import io.clusterjar.base.Bytes;
 
 /**
- * Reads the longest number at some place of a text, as {@code strtod} of C does: {@code inf}, {@code nan}, hexadecimal
- * ones and those with a plus are numbers, too, which JSON does not know.
+ * Parses the longest number at a position, like {@code strtod}. Unlike JSON, it accepts {@code inf}, {@code nan},
+ * hexadecimal and a plus sign.
  */
 final class JsonNumber {
-    /** So many digits fit a {@code long}. */
+    /** The number of digits that always fit in a {@code long}. */
     private static final int LONG_DIGITS = 18;
-    /** Whole numbers up to here are exact, and so are these powers of ten: one rounding makes the nearest. */
+    /** Integers up to this value and the powers of ten below are exact doubles, so one operation rounds correctly. */
     private static final long EXACT = 1L << 53;
 
     private static final double[] POWERS_OF_TEN = {
@@ -23,12 +23,11 @@ final class JsonNumber {
     private int end;
     private double value;
 
-    /** The number that was read. */
     double value() {
         return value;
     }
 
-    /** Where it ended. */
+    /** Returns the index after the parsed number. */
     int end() {
         return end;
     }
@@ -41,7 +40,7 @@ final class JsonNumber {
         return place < text.length ? text[place] & 0xff : 0;
     }
 
-    /** The value of a hexadecimal digit, or -1. */
+    /** Returns the value of a hexadecimal digit, or -1. */
     static int hexadecimal(int character) {
         if (isDigit(character)) {
             return character - '0';
@@ -54,7 +53,9 @@ final class JsonNumber {
         return character >= '0' && character <= '9';
     }
 
-    /** Whether what begins there may be a number for C, but is none in JSON. Not all that is wrong is found. */
+    /**
+     * Detects numbers that C accepts but JSON does not, like {@code json_is_invalid_number}. The check is incomplete.
+     */
     static boolean isInvalid(byte[] text, int from) {
         int at = from;
         if (at(text, at) == '+') {
@@ -78,7 +79,7 @@ final class JsonNumber {
         return true;
     }
 
-    /** Reads the number that begins there; false when there is none. */
+    /** Parses the number at {@code from}. Returns false if there is none. */
     boolean read(byte[] source, int from) {
         text = source;
         boolean isNegative = at(from) == '-';
@@ -86,7 +87,7 @@ final class JsonNumber {
         if (at(start) == '0' && (at(start + 1) | 0x20) == 'x' && readHexadecimal(start)
                 || readDecimal(start)
                 || readWord(start)) {
-            value = Math.copySign(value, isNegative ? -1 : 1); // of what is no number, too
+            value = Math.copySign(value, isNegative ? -1 : 1); // also sets the sign of NaN
             return true;
         }
         return false;
@@ -102,7 +103,7 @@ final class JsonNumber {
         }
         end = start + 3;
         value = Double.NaN;
-        if (at(end) == '(') { // some letters may follow within brackets
+        if (at(end) == '(') { // optional payload, as in nan(abc)
             int at = end + 1;
             while (isDigit(at(at)) || at(at) == '_' || (at(at) | 0x20) >= 'a' && (at(at) | 0x20) <= 'z') {
                 at++;
@@ -133,7 +134,7 @@ final class JsonNumber {
         return true;
     }
 
-    /** Where the exponent ends that begins there; the same place when there is none. */
+    /** Returns the end of the exponent at {@code from}, or {@code from} if there is none. */
     private int skipExponent(int from, char mark) {
         if ((at(from) | 0x20) != mark) {
             return from;

@@ -7,14 +7,13 @@ import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a value from JSON. A table in a table is no call in a call: a script may allow thousands, more than a thread of
- * ours has room for.
+ * Decodes JSON into Lua values. It does not recurse, because a script can allow more nesting than the Java stack holds.
  */
 final class JsonReader {
     private final LuaCall call;
     private final int maxDepth;
     private final JsonTokens tokens;
-    /** The table that is being filled, within others; null outside of all. */
+    /** The innermost open table, or null at the top level. */
     private @Nullable Filling inner;
 
     private @Nullable Object result;
@@ -28,7 +27,6 @@ final class JsonReader {
         tokens = new JsonTokens(call, text, settings.decodeInvalid);
     }
 
-    /** The value of the whole text. */
     Object decode() {
         Kind kind = tokens.next();
         while (result == null) {
@@ -40,7 +38,7 @@ final class JsonReader {
         return result;
     }
 
-    /** Reads a value that begins with a token of this kind, or its beginning only; how the next one begins. */
+    /** Reads a scalar or opens a table, given its first token. Returns the first token of the next value. */
     private Kind read(Kind kind) {
         if (kind == Kind.OBJECT_BEGIN || kind == Kind.ARRAY_BEGIN) {
             inner = open(kind == Kind.OBJECT_BEGIN);
@@ -52,7 +50,7 @@ final class JsonReader {
         throw unexpected("value");
     }
 
-    /** Puts a whole value where it belongs, and closes the tables that end there. */
+    /** Stores a complete value and closes any tables that end after it. */
     private Kind put(Object value) {
         Object whole = value;
         while (inner != null) {
@@ -69,7 +67,7 @@ final class JsonReader {
         return Kind.END;
     }
 
-    /** Reads the key before a value of an object, which begins with a token of this kind. */
+    /** In an object, reads the key and the colon. Returns the first token of the value. */
     private Kind readKey(Filling filling, Kind first) {
         if (!filling.isObject) {
             return first;
@@ -102,13 +100,13 @@ final class JsonReader {
                 "Expected " + expected + " but found " + tokens.found() + " at character " + (tokens.index() + 1));
     }
 
-    /** A table while its values come. */
+    /** A table that is being decoded. */
     private static final class Filling {
         final LuaTable table = new LuaTable();
         final @Nullable Filling outer;
         final boolean isObject;
         final int depth;
-        /** How many values lie below it on the stack. */
+        /** The C stack slots that cjson would use at this point. */
         final int stacked;
 
         private int index;

@@ -3,9 +3,12 @@ package io.clusterjar.lua.library;
 import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaString;
 
-/** What scripts can set of one {@code cjson}; each function sets, when it has arguments, and returns what is set. */
+/**
+ * The settings of one {@code cjson} instance. Each function applies its arguments, if any, and returns the current
+ * values.
+ */
 final class JsonSettings {
-    /** What becomes of infinity and of what is no number. */
+    /** The handling of NaN and infinity. */
     enum InvalidNumbers {
         OFF("off"),
         ON("on"),
@@ -18,7 +21,7 @@ final class JsonSettings {
         }
     }
 
-    /** As many digits as Lua itself shows of a number. */
+    /** The precision of Lua's own number format. */
     static final int MAX_PRECISION = 14;
 
     boolean sparseAsObject;
@@ -57,7 +60,7 @@ final class JsonSettings {
         call.returns(precision);
     }
 
-    /** Changes nothing but what it returns: a buffer of ours is always given back. */
+    /** Stores the setting, which has no effect: buffers are never reused. */
     void encodeKeepBuffer(LuaCall call) {
         arguments(call, 1);
         keepBuffer = truth(call, keepBuffer);
@@ -90,7 +93,7 @@ final class JsonSettings {
             return otherwise;
         }
         int value = (int) call.integer(index);
-        if (value < least || value > most) { // Redis names the first argument whichever it is
+        if (value < least || value > most) { // Redis always reports argument 1
             throw call.argumentError(1, "expected integer between " + least + " and " + most);
         }
         return value;
@@ -101,7 +104,7 @@ final class JsonSettings {
         return option == InvalidNumbers.ON;
     }
 
-    /** The first argument as one of the options up to {@code last}: its name, or a boolean. */
+    /** Parses the first argument as a boolean or as the name of an option up to {@code last}. */
     private static InvalidNumbers option(LuaCall call, InvalidNumbers otherwise, InvalidNumbers last) {
         if (!call.has(1)) {
             return otherwise;
@@ -109,7 +112,7 @@ final class JsonSettings {
             return truth ? InvalidNumbers.ON : InvalidNumbers.OFF;
         }
         String name = call.string(1).toString();
-        int end = name.indexOf('\0'); // where a text of C ends
+        int end = name.indexOf('\0'); // truncate like a C string
         name = end < 0 ? name : name.substring(0, end);
         for (InvalidNumbers option : InvalidNumbers.values()) {
             if (option.compareTo(last) <= 0 && option.text.equals(name)) {

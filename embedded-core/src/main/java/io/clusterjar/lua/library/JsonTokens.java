@@ -5,9 +5,9 @@ import io.clusterjar.lua.value.LuaPointer;
 import io.clusterjar.lua.value.LuaString;
 import org.jspecify.annotations.Nullable;
 
-/** The tokens of a JSON text, which ends at a zero byte at the latest. */
+/** A JSON tokeniser. A NUL byte ends the input. */
 final class JsonTokens {
-    /** Kinds of tokens, with the names that stand in errors. */
+    /** Token types, with their names in error messages. */
     enum Kind {
         OBJECT_BEGIN("T_OBJ_BEGIN"),
         OBJECT_END("T_OBJ_END"),
@@ -33,9 +33,9 @@ final class JsonTokens {
         }
     }
 
-    /** Work and memory are counted for so many tokens at once. */
+    /** Work and memory are accounted in batches of this size. */
     private static final int TOKENS_A_STEP = 64;
-    /** What a token that becomes a value in a table takes, about. */
+    /** Estimated memory per decoded token. */
     private static final int TOKEN_BYTES = 16;
 
     private final LuaCall call;
@@ -55,22 +55,22 @@ final class JsonTokens {
         this.allowsInvalidNumbers = allowsInvalidNumbers;
     }
 
-    /** Where the next token is looked for. */
+    /** Returns the offset after the last token. */
     int position() {
         return position;
     }
 
-    /** Where the last one began, or where it went wrong. */
+    /** Returns the offset of the last token, or of the error. */
     int index() {
         return index;
     }
 
-    /** What an error calls the last one. */
+    /** Returns the description of the last token for error messages. */
     String found() {
         return found;
     }
 
-    /** What the last one stands for, if it was a value. */
+    /** Returns the value of the last scalar token. */
     Object value() {
         return value;
     }
@@ -79,7 +79,6 @@ final class JsonTokens {
         return place < text.length ? text[place] & 0xff : 0;
     }
 
-    /** Goes on to the next one. */
     Kind next() {
         if (++count % TOKENS_A_STEP == 0) {
             call.claim(TOKENS_A_STEP * TOKEN_BYTES);
@@ -160,12 +159,11 @@ final class JsonTokens {
         return true;
     }
 
-    // ---- strings
 
     private Kind string() {
         int from = position + 1;
         int end = endOfPlain(from);
-        if (at(end) == '"') { // the common ones
+        if (at(end) == '"') { // fast path without escapes
             call.claim(end - from);
             value = LuaString.copyOf(text, from, end - from);
             position = end + 1;
@@ -205,7 +203,7 @@ final class JsonTokens {
         return end;
     }
 
-    /** Puts what the escape at the position stands for; null, or what is wrong with it. */
+    /** Decodes the escape at the current position. Returns an error message, or null on success. */
     private @Nullable String escape(TextBuilder out) {
         int letter = at(position + 1);
         if (letter == 'u') {

@@ -13,23 +13,22 @@ import io.clusterjar.lua.value.NumberText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a value as JSON. A table in a table is no call in a call: a script may allow thousands, more than a thread of
- * ours has room for.
+ * Encodes Lua values as JSON. It does not recurse, because a script can allow more nesting than the Java stack holds.
  */
 final class JsonWriter {
     private static final byte[] NULL = Bytes.latin1("null");
     private static final byte[] TRUE = Bytes.latin1("true");
     private static final byte[] FALSE = Bytes.latin1("false");
     private static final byte[] NAN = Bytes.latin1("nan");
-    /** No number has a longer text. */
+    /** Maximum length of a formatted number. */
     private static final int MAX_NUMBER = 24;
-    /** What stands for each byte in a text; null for itself. */
+    /** The escape sequence for each byte, or null if it needs none. */
     private static final byte[] @Nullable [] ESCAPES = escapes();
 
     private final LuaCall call;
     private final JsonSettings settings;
     private final TextBuilder out;
-    /** The table that is being written, within others; null outside of all. */
+    /** The innermost open table, or null at the top level. */
     private @Nullable Open inner;
 
     JsonWriter(LuaCall call, JsonSettings settings) {
@@ -51,7 +50,6 @@ final class JsonWriter {
         return escapes;
     }
 
-    /** The text of a value. */
     LuaString encode(@Nullable Object argument) {
         Object value = argument;
         while (true) {
@@ -73,18 +71,18 @@ final class JsonWriter {
 
     // ---- tables
 
-    /** A table that is being written, with how far this is. */
+    /** A table that is being encoded, with its iteration state. */
     private static final class Open {
         final LuaTable table;
         final @Nullable Open outer;
         final int depth;
-        /** How many values lie on the stack when it is on top. */
+        /** The C stack slots that cjson would use at this point. */
         final int stacked;
 
         final int length;
-        /** The next key of an array; of an object, how many values have been written. */
+        /** The number of entries written. */
         int index;
-        /** Where the next value of an object lies; -1 after the last. */
+        /** The slot of an object's next entry, or -1 after the last. */
         private int place;
 
         Open(LuaTable table, @Nullable Open outer, int length) {
@@ -105,7 +103,7 @@ final class JsonWriter {
             return -1;
         }
 
-        /** The place of the next value of an object. */
+        /** Advances to an object's next entry and returns its slot. */
         int next() {
             int next = place;
             place = placeFrom(next + 1);
@@ -132,7 +130,7 @@ final class JsonWriter {
         out.add(inner.isArray() ? '[' : '{');
     }
 
-    /** The greatest key when all are whole and above 0, as an {@code int} of C; else -1. */
+    /** Returns the largest key as a C {@code int} if the table is encoded as an array, otherwise -1. */
     private int arrayLength(LuaTable table) {
         int max = 0;
         int count = 0;
@@ -160,7 +158,7 @@ final class JsonWriter {
         return max;
     }
 
-    /** The next value of a table that is not at its end, after what stands before it. */
+    /** Writes the separator and key of the next entry, and returns its value. */
     private @Nullable Object nextOf(Open open) {
         if (open.isArray()) {
             if (open.index > 0) {
@@ -186,7 +184,7 @@ final class JsonWriter {
         return open.table.valueAt(place);
     }
 
-    // ---- everything else
+    // ---- scalars
 
     private void write(@Nullable Object value) {
         if (value instanceof LuaString text) {

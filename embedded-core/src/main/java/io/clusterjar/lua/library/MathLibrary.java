@@ -7,15 +7,15 @@ import io.clusterjar.lua.value.LuaNumbers;
 import io.clusterjar.lua.value.LuaTable;
 
 /**
- * The library {@code math}. Its chance is Redis' own: the generator of {@code drand48}, which goes on from script to
- * script and is the same on every node until a script seeds it. One instance belongs to one node.
+ * The {@code math} library, one instance per node. As in Redis, {@code math.random} uses the {@code drand48} generator.
+ * Its state carries over between scripts, and its initial seed is the same on every node.
  */
 public final class MathLibrary {
     private static final double DEGREE = Math.PI / 180;
     private static final double HALF_LOG_2 = 0.34657359027997264;
-    /** From here on the reciprocal of an exponential function adds nothing to it. */
+    /** From this value on, {@code exp(-x)} is negligible compared with {@code exp(x)}. */
     private static final double LARGE = 22;
-    /** Up to here an exponential function is finite. */
+    /** Below this value, {@code exp} does not overflow. */
     private static final double MAX_EXPONENT = 709.78;
 
     private static final long MULTIPLIER = 0x5DEECE66DL;
@@ -26,15 +26,14 @@ public final class MathLibrary {
 
     private long state = FIRST_STATE;
 
-    /** With chance that begins anew. */
     public MathLibrary() {}
 
-    /** With chance that goes on as that of {@code other} would. */
+    /** Creates a library with a copy of another's generator state. */
     public MathLibrary(MathLibrary other) {
         state = other.state;
     }
 
-    /** A table of its functions; all tables of one instance share its chance. */
+    /** Returns a new function table. All tables of one instance share its generator. */
     public LuaTable open() {
         LuaTable table = new LuaTable(0, 32);
         LateFunction.add(
@@ -118,7 +117,7 @@ public final class MathLibrary {
         };
     }
 
-    /** What C's library gives for {@code x}: nothing has one sign or the other, and an argument that is none stays. */
+    /** Matches the sign of NaN in the C library, which varies by function. A NaN argument is returned unchanged. */
     private static double orNan(double x, double result) {
         return !Double.isNaN(result) ? result : !Double.isNaN(x) ? Double.NaN : x;
     }
@@ -131,7 +130,9 @@ public final class MathLibrary {
         return orNoNumber(!Double.isNaN(a) ? b : a, a % b);
     }
 
-    /** As C's library does it, whose {@code exp} is nearer to that of {@link Math} than of {@link StrictMath}. */
+    /**
+     * Computes {@code cosh} like the C library, whose {@code exp} is closer to {@link Math} than to {@link StrictMath}.
+     */
     private static double hyperbolicCosine(double x) {
         double size = Math.abs(x);
         if (Double.isNaN(x)) {
@@ -143,7 +144,7 @@ public final class MathLibrary {
             double power = Math.exp(size);
             return power / 2 + 0.5 / power;
         }
-        double root = Math.exp(size / 2); // the power itself may be infinite where half of it is not
+        double root = Math.exp(size / 2); // exp(x) can overflow although half of it does not
         return size < MAX_EXPONENT ? Math.exp(size) / 2 : root / 2 * root;
     }
 
@@ -155,7 +156,7 @@ public final class MathLibrary {
         }
         int exponent = Math.getExponent(value) + 1;
         double fraction = value;
-        if (exponent <= Double.MIN_EXPONENT) { // a small one without the leading bit
+        if (exponent <= Double.MIN_EXPONENT) { // subnormal
             exponent = Math.getExponent(value * 0x1p54) + 1;
             fraction = value * 0x1p54;
             call.returns(Math.scalb(fraction, -exponent), exponent - 54.0);
@@ -189,9 +190,9 @@ public final class MathLibrary {
         call.returns(least);
     }
 
-    // ---- chance
+    // ---- random numbers
 
-    /** Lets chance begin anew, as {@code math.randomseed} does. */
+    /** Seeds the generator, like {@code math.randomseed}. */
     public void seed(int seed) {
         state = (seed & 0xffffffffL) << 16 | SEED_LOW;
     }
@@ -202,7 +203,7 @@ public final class MathLibrary {
     }
 
     private void random(LuaCall call) {
-        double chance = next(); // even when the arguments are wrong
+        double chance = next(); // advances even if the arguments are invalid
         switch (call.count()) {
             case 0 -> call.returns(chance);
             case 1 -> {
@@ -218,7 +219,7 @@ public final class MathLibrary {
                 if (least > most) {
                     throw call.argumentError(2, "interval is empty");
                 }
-                call.returns(Math.floor(chance * (most - least + 1)) + least); // runs over as in C
+                call.returns(Math.floor(chance * (most - least + 1)) + least); // overflows as in C
             }
             default -> throw call.error("wrong number of arguments");
         }

@@ -8,11 +8,10 @@ import io.clusterjar.lua.value.LuaTable;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The library {@code cmsgpack}: lua-cmsgpack 0.4.0, values as MessagePack and the reverse. */
+/** The {@code cmsgpack} library (lua-cmsgpack 0.4.0). */
 public final class MessagePackLibrary {
     private MessagePackLibrary() {}
 
-    /** The table of its functions. */
     public static LuaTable open() {
         LuaTable table = new LuaTable();
         LateFunction.add(table, MessagePackLibrary::function, "pack unpack unpack_one unpack_limit");
@@ -43,17 +42,19 @@ public final class MessagePackLibrary {
         TextBuilder out = new TextBuilder(call, 0);
         MessagePackWriter writer = new MessagePackWriter(call, out);
         for (int i = 1; i <= count; i++) {
-            writer.write(call.get(i), count + i); // above the arguments lie the texts of those before
+            writer.write(call.get(i), count + i); // in C, earlier results are on the stack above the arguments
         }
         call.returns(out.text());
     }
 
-    /** Unpacks {@code limit} values from {@code offset} on; all when both are 0, and then does not say where it ended. */
+    /**
+     * Unpacks {@code limit} values from {@code offset}. If both are 0, unpacks all values and omits the next offset.
+     */
     private static void unpack(LuaCall call, int stacked, long limit, long offset) {
         byte[] data = call.string(1).bytes();
         if (offset < 0 || limit < 0) {
             throw call.error("Invalid request to unpack with offset of " + (int) offset + " and limit of " + data.length
-                    + "."); // the length is not the limit, but what Redis says
+                    + "."); // Redis reports the length as the limit
         } else if (offset > data.length) {
             throw call.error("Start offset " + (int) offset + " greater than input length " + data.length + ".");
         }

@@ -6,23 +6,23 @@ import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads values from MessagePack. A table in a table is no call in a call: there may be thousands, more than a thread of
- * ours has room for.
+ * Decodes MessagePack into Lua values. It does not recurse, because the input can nest deeper than the Java stack
+ * allows.
  */
 final class MessagePackReader {
-    /** Stands for a table that was opened and has to be filled. */
+    /** Marks that a non-empty table was opened. */
     private static final Object OPENED = new Object();
 
-    /** Work and memory are counted for so many values at once. */
+    /** Work and memory are accounted in batches of this size. */
     private static final int VALUES_A_STEP = 64;
-    /** What a value in a table takes, about. */
+    /** Estimated memory per decoded value. */
     private static final int VALUE_BYTES = 32;
 
     private final LuaCall call;
     private final byte[] data;
     private int position;
     private int values;
-    /** The table that is being filled, within others; null outside of all. */
+    /** The innermost open table, or null at the top level. */
     private @Nullable Filling inner;
 
     MessagePackReader(LuaCall call, byte[] data, int offset) {
@@ -31,17 +31,15 @@ final class MessagePackReader {
         this.position = offset;
     }
 
-    /** Whether any byte is left. */
     boolean hasMore() {
         return position < data.length;
     }
 
-    /** Where the next value begins. */
     int position() {
         return position;
     }
 
-    /** Reads the next value, to lie above {@code stacked} others. */
+    /** Reads the next value, given the number of C stack slots already in use. */
     @Nullable
     Object read(int stacked) {
         int below = stacked;
@@ -95,7 +93,7 @@ final class MessagePackReader {
             case 0xcc -> (double) bits(1);
             case 0xcd -> (double) bits(2);
             case 0xce -> (double) bits(4);
-            case 0xcf, 0xd3 -> (double) bits(8); // Redis takes a sign from numbers without one, too
+            case 0xcf, 0xd3 -> (double) bits(8); // Redis reads uint64 as signed
             case 0xd0 -> (double) (byte) bits(1);
             case 0xd1 -> (double) (short) bits(2);
             case 0xd2 -> (double) (int) bits(4);
@@ -127,7 +125,7 @@ final class MessagePackReader {
         return text;
     }
 
-    /** A table without values, or the beginning of one. What its size promises is not believed before it is there. */
+    /** Returns an empty table, or opens a non-empty one. The declared size is untrusted, so nothing is preallocated. */
     private Object open(long size, boolean isMap, int below) {
         LuaTable table = new LuaTable();
         if (!isMap && !CStack.hasRoom(below + 1, 1)) {
@@ -139,7 +137,7 @@ final class MessagePackReader {
         return OPENED;
     }
 
-    /** A table while its values come. */
+    /** A table that is being decoded. */
     private static final class Filling {
         final LuaTable table;
         final @Nullable Filling outer;
@@ -157,7 +155,7 @@ final class MessagePackReader {
             this.outer = outer;
         }
 
-        /** Adds a value, or the key of the next one; whether it was the last. */
+        /** Adds a key or a value. Returns true if the table is complete. */
         boolean add(@Nullable Object value) {
             left--;
             if (!isMap) {
@@ -170,7 +168,7 @@ final class MessagePackReader {
             return left == 0;
         }
 
-        /** What lies on the stack below the next value: the table, and the key when there is one. */
+        /** Returns the C stack slots in use below the next value, including the table and any pending key or index. */
         int stacked() {
             return below + (isMap && left % 2 == 0 ? 1 : 2);
         }

@@ -7,8 +7,8 @@ import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes values as MessagePack: numbers as short as they can be without loss, a table as array when its keys are 1 to
- * its size, what has no form there as nil, and so tables in the sixteenth table.
+ * Encodes Lua values as MessagePack. Numbers use the shortest lossless form, and a table with the keys 1 to n becomes
+ * an array. Unsupported values and tables nested more than 16 deep become nil.
  */
 final class MessagePackWriter {
     private static final int MAX_NESTING = 16;
@@ -21,7 +21,7 @@ final class MessagePackWriter {
         this.out = out;
     }
 
-    /** Writes a value that lies on top of a stack of {@code stacked} values, itself among them. */
+    /** Writes a value, given the number of C stack slots in use, including its own. */
     void write(@Nullable Object value, int stacked) {
         if (!CStack.hasRoom(stacked - 1, 1)) {
             throw CStack.overflow(call, "in function mp_check");
@@ -57,7 +57,7 @@ final class MessagePackWriter {
         call.spend(length >> 3);
     }
 
-    /** The size in 2 bytes after {@code mark}, or in 4 after the mark that follows it. */
+    /** Writes {@code mark} and a 16-bit size, or {@code mark + 1} and a 32-bit size. */
     private void writeSize(int size, int mark) {
         boolean isShort = size <= 0xffff;
         out.add(isShort ? mark : mark + 1);
@@ -82,7 +82,7 @@ final class MessagePackWriter {
             out.add((int) value);
             return;
         }
-        // 0xcc to 0xcf without a sign, 0xd0 to 0xd3 with one: of 1, 2, 4 and 8 bytes
+        // 0xcc to 0xcf are unsigned and 0xd0 to 0xd3 signed, with 1, 2, 4 and 8 bytes.
         long magnitude = value < 0 ? ~value << 1 : value;
         int power = magnitude >>> 8 == 0 ? 0 : magnitude >>> 16 == 0 ? 1 : magnitude >>> 32 == 0 ? 2 : 3;
         out.add((value < 0 ? 0xd0 : 0xcc) + power);
@@ -101,7 +101,7 @@ final class MessagePackWriter {
         }
     }
 
-    /** How many values it has when its keys are 1 to that; else -1. */
+    /** Returns n if the keys are exactly 1 to n, otherwise -1. */
     private int arrayLength(LuaTable table) {
         int count = 0;
         int max = 0;

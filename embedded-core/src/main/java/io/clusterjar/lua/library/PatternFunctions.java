@@ -10,7 +10,9 @@ import io.clusterjar.lua.value.LuaType;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** What patterns are for: {@code find}, {@code match}, {@code gmatch} and {@code gsub}. */
+/**
+ * The pattern functions of the {@code string} library: {@code find}, {@code match}, {@code gmatch} and {@code gsub}.
+ */
 final class PatternFunctions {
     private static final int ESCAPE = '%';
 
@@ -68,7 +70,7 @@ final class PatternFunctions {
         return pattern.length() > 0 && pattern.byteAt(0) == '^';
     }
 
-    /** Whether there is more to a pattern than its bytes, up to a zero byte. */
+    /** Returns true if a special character precedes the first NUL. */
     private static boolean hasSpecials(LuaString pattern) {
         for (byte c : pattern.bytes()) {
             switch (c) {
@@ -94,13 +96,13 @@ final class PatternFunctions {
         return -1;
     }
 
-    /** {@code gmatch}, where {@code ^} is a byte like others. */
+    /** Implements {@code gmatch}, in which {@code ^} is a literal. */
     static void matches(LuaCall call) {
         LuaString subject = call.string(1);
         call.returns(new Matches(call, subject, call.string(2)));
     }
 
-    /** The function that gives one match after the other. */
+    /** The iterator that {@code gmatch} returns. */
     private static final class Matches implements JavaFunction {
         private final PatternMatcher matcher;
         private final int length;
@@ -144,7 +146,7 @@ final class PatternFunctions {
         byte[] bytes = subject.bytes();
         TextBuilder out = new TextBuilder(call, bytes.length);
         int count = 0;
-        int copied = 0; // up to here the subject is in the result
+        int copied = 0; // length of the subject already copied to the result
         int at = 0;
         while (count < most) {
             int end = matcher.match(at, anchored ? 1 : 0);
@@ -173,7 +175,7 @@ final class PatternFunctions {
         call.returns(out.text(), (double) count);
     }
 
-    /** Adds what stands for the match from {@code at} to {@code end}. */
+    /** Appends the replacement for the match from {@code at} to {@code end}. */
     private static void put(
             LuaCall call, PatternMatcher matcher, Object by, int at, int end, byte[] subject, TextBuilder out) {
         Object value;
@@ -202,7 +204,7 @@ final class PatternFunctions {
                 out.add(text[i]);
                 continue;
             }
-            int c = ++i < text.length ? text[i] : 0; // Lua sees the zero byte behind the text
+            int c = ++i < text.length ? text[i] : 0; // C reads the terminating NUL
             if (!CharacterClasses.isDigit(c)) {
                 out.add(c);
             } else if (c == '0') {

@@ -6,19 +6,19 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches one of Lua's patterns against a subject. A pattern ends at its first zero byte, and a mistake in it shows
- * when the match arrives there, as in Lua itself.
+ * Matches a Lua pattern against a subject. As in Lua, a pattern ends at its first NUL, and a syntax error is raised
+ * only when matching reaches it.
  *
- * <p>Where Lua's own matcher calls itself for each repeated item and each capture, this one keeps the ways not yet
- * tried in an array: no pattern takes more of the thread's stack than another.
+ * <p>Lua's matcher recurses for each repetition and capture. This one keeps its backtracking stack in an array, so its
+ * use of the Java stack is constant.
  *
  * <pre>
- *   entry          to do when the match fails behind it                       values
- *   LONGEST        the same item once less often                              next item, least place, place
- *   SHORTEST       the same item once more                                    item, its end, place
- *   WITHOUT        go on without the optional item                            next item, -, place
- *   BEGUN          forget the capture that began here                         -, -, -
- *   CLOSED         open the capture again that ended here                     its number, -, -
+ *   entry          action on backtracking                     values
+ *   LONGEST        match the item one time fewer              next item, minimum position, position
+ *   SHORTEST       match the item one time more               item, its end, position
+ *   WITHOUT        skip the optional item                     next item, -, position
+ *   OPENED         discard the capture that was opened        -, -, -
+ *   CLOSED         reopen the capture that was closed         capture index, -, -
  * </pre>
  */
 final class PatternMatcher {
@@ -35,7 +35,7 @@ final class PatternMatcher {
     private static final int CLOSED = 4;
     private static final int ENTRY = 4;
 
-    /** How many steps are counted together. */
+    /** Steps are accounted in batches of this size. */
     private static final int SPENT_AT_ONCE = 1024;
 
     private LuaCall call;
@@ -48,7 +48,7 @@ final class PatternMatcher {
 
     private int[] untried = new int[8 * ENTRY];
     private int height;
-    /** Where the pattern goes on. */
+    /** The offset of the next pattern item. */
     private int item;
 
     private int steps;
@@ -59,12 +59,15 @@ final class PatternMatcher {
         this.pattern = pattern.bytes();
     }
 
-    /** The call that is charged, and has its place told in errors, from now on. */
+    /** Sets the call that accounts for work and provides error positions. */
     void charge(LuaCall next) {
         call = next;
     }
 
-    /** Where the match ends that begins at {@code from} of the subject, by the pattern from {@code start} on; or -1. */
+    /**
+     * Matches the pattern from offset {@code start} at subject offset {@code from}. Returns the end of the match, or
+     * -1.
+     */
     int match(int from, int start) {
         captures = 0;
         height = 0;
@@ -91,7 +94,10 @@ final class PatternMatcher {
         return at;
     }
 
-    /** Takes up the last way that was not tried yet: sets the item to go on with and gives the place in the subject. */
+    /**
+     * Resumes the latest untried alternative. Sets {@link #item} and returns the subject position, or -1 if none is
+     * left.
+     */
     private int retry() {
         while (height > 0) {
             int entry = height - ENTRY;
@@ -155,7 +161,7 @@ final class PatternMatcher {
         return at == subject.length ? at : FAILED;
     }
 
-    /** An item that begins with {@code %}. */
+    /** Matches an item that starts with {@code %}. */
     private int escaped(int at) {
         int name = patternAt(item + 1);
         if (name == 'b') {
@@ -175,7 +181,7 @@ final class PatternMatcher {
         return single(at);
     }
 
-    /** An item that stands for one byte, perhaps with a suffix. */
+    /** Matches a single-character item with an optional quantifier. */
     private int single(int at) {
         int start = item;
         int end = classEnd(start);
@@ -200,7 +206,7 @@ final class PatternMatcher {
         }
     }
 
-    /** Takes the item as often as it goes, and notes that less would do, but not less than up to {@code least}. */
+    /** Matches greedily, and records that the match can backtrack as far as {@code min}. */
     private int longest(int from, int start, int end, int least) {
         int at = from;
         while (isOne(at, start, end)) {
@@ -213,7 +219,7 @@ final class PatternMatcher {
         return at < least ? FAILED : at;
     }
 
-    /** Whether the subject has at {@code at} a byte that the item stands for. */
+    /** Returns true if the subject byte at {@code at} matches a single-character item. */
     private boolean isOne(int at, int start, int end) {
         if (at >= subject.length) {
             return false;
@@ -228,7 +234,7 @@ final class PatternMatcher {
         };
     }
 
-    /** Whether {@code c} is in the set from its bracket at {@code open} to that at {@code close}. */
+    /** Returns true if {@code c} is in the set between the brackets at {@code open} and {@code close}. */
     private boolean isInSet(int c, int open, int close) {
         boolean found = pattern[open + 1] != '^';
         int at = found ? open + 1 : open + 2;
@@ -254,7 +260,7 @@ final class PatternMatcher {
         return !found;
     }
 
-    /** Where the single item ends that begins at {@code start}. */
+    /** Returns the end of the single-character item at {@code start}. */
     private int classEnd(int start) {
         int at = start + 1;
         int first = patternAt(start);
@@ -267,7 +273,7 @@ final class PatternMatcher {
             if (patternAt(at) == '^') {
                 at++;
             }
-            do { // the first byte is in the set even when it is the bracket
+            do { // a leading ']' is a member of the set
                 if (patternAt(at) == 0) {
                     throw call.error("malformed pattern (missing ']')");
                 }
@@ -280,7 +286,7 @@ final class PatternMatcher {
         return at;
     }
 
-    /** {@code %bxy}: the end of the text from {@code x} to the {@code y} that balances it. */
+    /** Matches {@code %bxy}. Returns the position after the balancing {@code y}. */
     private int balanced(int from, int pair) {
         int open = patternAt(pair);
         int close = patternAt(pair + 1);
@@ -306,7 +312,7 @@ final class PatternMatcher {
         return FAILED;
     }
 
-    /** {@code %f[set]}: whether a byte outside the set is followed by one in it; outside the subject are zeros. */
+    /** Matches {@code %f[set]}: a byte outside the set followed by one in it. Both ends of the subject count as NUL. */
     private boolean isFrontier(int at, int set, int end) {
         int before = at == 0 ? 0 : subject[at - 1] & 0xff;
         int after = at == subject.length ? 0 : subject[at] & 0xff;
@@ -345,7 +351,7 @@ final class PatternMatcher {
         return at;
     }
 
-    /** {@code %1}: what was captured, once more. */
+    /** Matches a back reference such as {@code %1}. */
     private int repeated(int at, int digit) {
         int number = digit - '1';
         if (number < 0 || number >= captures || captureLengths[number] == UNFINISHED) {
@@ -353,13 +359,13 @@ final class PatternMatcher {
         }
         int start = captureStarts[number];
         int length = captureLengths[number];
-        boolean matches = length >= 0 // a position matches nothing
+        boolean matches = length >= 0 // a position capture never matches
                 && subject.length - at >= length
                 && Arrays.equals(subject, start, start + length, subject, at, at + length);
         return matches ? at + length : FAILED;
     }
 
-    /** Capture {@code number} of the last match from 0 on, or all of it, from {@code start} to {@code end}. */
+    /** Returns a zero-based capture of the last match. Without captures, index 0 is the entire match. */
     Object capture(int number, int start, int end) {
         if (number >= captures) {
             if (number != 0) {
@@ -376,7 +382,10 @@ final class PatternMatcher {
         return copy(captureStarts[number], length);
     }
 
-    /** All captures after {@code before} other values; the whole match when there are none and {@code orAll}. */
+    /**
+     * Returns all captures, after {@code before} empty elements. If there are none and {@code orAll} is set, returns
+     * the entire match.
+     */
     @Nullable
     Object[] captures(int before, boolean orAll, int start, int end) {
         int count = captures == 0 && orAll ? 1 : captures;

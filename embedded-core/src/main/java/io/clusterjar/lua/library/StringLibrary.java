@@ -7,14 +7,16 @@ import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
-/** The library {@code string}, but for what patterns do. Positions count from 1, and from the end when negative. */
+/**
+ * The {@code string} library; see also {@link PatternFunctions}. Positions start at 1, and negative ones count from the
+ * end.
+ */
 public final class StringLibrary {
-    /** So many values a function written in C may have on its stack, its arguments among them. */
+    /** {@code LUAI_MAXCSTACK}, which includes the arguments. */
     private static final int MAX_VALUES = 8000;
 
     private StringLibrary() {}
 
-    /** A table of its functions. */
     public static LuaTable open() {
         LuaTable table = new LuaTable(0, 15);
         LateFunction.add(
@@ -45,7 +47,7 @@ public final class StringLibrary {
         };
     }
 
-    /** A position counted from the end as one from the beginning; 0 when it lies before that. */
+    /** Converts a negative position to an absolute one. Returns 0 if it is before the start. */
     static long position(long position, int length) {
         return Math.max(position < 0 ? position + length + 1 : position, 0);
     }
@@ -83,7 +85,7 @@ public final class StringLibrary {
         call.returns(LuaString.of(bytes));
     }
 
-    /** There are no instructions of Lua's own machine here that could be written down. */
+    /** Always fails: Lua's binary chunk format is not supported. */
     private static void dump(LuaCall call) {
         call.function(1);
         throw call.error("unable to dump given function");

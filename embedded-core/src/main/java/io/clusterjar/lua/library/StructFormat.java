@@ -4,13 +4,13 @@ import io.clusterjar.lua.value.LuaCall;
 import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaString;
 
-/** The format of a structure, read option by option, with the byte order and the alignment that it has asked for. */
+/** Iterates over a {@code struct} format string, tracking the current byte order and alignment. */
 final class StructFormat {
     private static final int MAX_INTEGER_SIZE = 32;
-    /** The alignment that {@code !} means without a number. */
+    /** The alignment for {@code !} without a number. */
     private static final int NATIVE_ALIGNMENT = 8;
 
-    /** So many options are counted at once. */
+    /** Work is accounted in batches of this size. */
     private static final int OPTIONS_A_STEP = 64;
 
     private final LuaCall call;
@@ -26,7 +26,7 @@ final class StructFormat {
         this.text = text.bytes();
     }
 
-    /** Goes on to the next option; false at the end, which a zero byte is as well. */
+    /** Advances to the next option. Returns false at the end or at a NUL. */
     boolean next() {
         option = peek();
         if (option == 0) {
@@ -40,12 +40,11 @@ final class StructFormat {
         return true;
     }
 
-    /** Its letter. */
     int option() {
         return option;
     }
 
-    /** The bytes that it takes; 0 when the value decides, and of what is no value. */
+    /** Returns the option's size in bytes, or 0 for variable-length and control options. */
     int size() {
         return size;
     }
@@ -100,10 +99,7 @@ final class StructFormat {
         return character >= '0' && character <= '9';
     }
 
-    /**
-     * How many bytes lie between {@code position} and the value. Of sizes that are no power of two this is odd, but what
-     * Redis does.
-     */
+    /** Returns the padding before a value at {@code position}. As in Redis, the formula assumes a power-of-two size. */
     int padding(long position) {
         if (size == 0 || option == 'c') {
             return 0;
@@ -112,13 +108,13 @@ final class StructFormat {
         return step - (int) (position & step - 1) & step - 1;
     }
 
-    /** Whether the option is a letter or a digit, and so none that changes how others are read. */
+    /** Returns true for a letter or digit, which is never a control option. */
     boolean isAlphanumeric() {
         int lower = option | 0x20;
         return isDigit(option) || lower >= 'a' && lower <= 'z';
     }
 
-    /** Does what an option says that stands for no value. */
+    /** Applies a control option. */
     void control() {
         switch (option) {
             case ' ' -> {}
@@ -135,7 +131,6 @@ final class StructFormat {
         }
     }
 
-    /** The error of a format that cannot be. */
     LuaError invalid(String message) {
         return call.argumentError(1, message);
     }

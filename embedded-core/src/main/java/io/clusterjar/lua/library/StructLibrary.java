@@ -10,11 +10,10 @@ import io.clusterjar.lua.value.LuaTable;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The library {@code struct}: values as the bytes of C structures and the reverse, of a machine with 64 bits. */
+/** The {@code struct} library, which packs and unpacks C structures with 64-bit sizes. */
 public final class StructLibrary {
     private StructLibrary() {}
 
-    /** The table of its functions. */
     public static LuaTable open() {
         LuaTable table = new LuaTable(0, 3);
         LateFunction.add(table, StructLibrary::function, "pack unpack size");
@@ -47,7 +46,7 @@ public final class StructLibrary {
                     LuaString text = string(call, index++);
                     int size = format.size() == 0 ? text.length() : format.size();
                     if (text.length() < size) {
-                        throw call.argumentError(index, "string too short"); // Redis names the one after it, too
+                        throw call.argumentError(index, "string too short"); // Redis also reports the next argument
                     }
                     out.add(text.bytes(), 0, size);
                 }
@@ -87,7 +86,7 @@ public final class StructLibrary {
         return call.string(index);
     }
 
-    /** After the last argument Redis finds the nil with which it marks the end, so there is never "no value". */
+    /** Reports "got nil" instead of "got no value", because Redis pushes a nil after the last argument. */
     private static LuaError missing(LuaCall call, int index, String expected) {
         return call.argumentError(index, expected + " expected, got nil");
     }
@@ -104,12 +103,11 @@ public final class StructLibrary {
         new Unpacking(call, format, data.bytes(), position - 1).run();
     }
 
-    /** One call of {@code unpack}. */
     private static final class Unpacking {
         private final LuaCall call;
         private final StructFormat format;
         private final byte[] data;
-        /** Without a sign: a negative one is far beyond the end, but alignment may lead from there to the beginning. */
+        /** Unsigned, as in C. A negative offset is out of range, but alignment can wrap it round to the start. */
         private long position;
 
         private @Nullable Object[] results = new Object[4];
@@ -159,7 +157,7 @@ public final class StructLibrary {
             results[count++] = value;
         }
 
-        /** The number there; of one of more than 8 bytes, its lowest 8. */
+        /** Reads an integer of the current size, keeping its low 8 bytes. */
         private long bits(int at) {
             long bits = 0;
             for (int i = 0; i < format.size(); i++) {
@@ -170,7 +168,7 @@ public final class StructLibrary {
         }
 
         private long signed(long bits) {
-            long sign = -1L << format.size() * 8 - 1; // by the lowest 6 bits of the count, as in C on x86-64
+            long sign = -1L << format.size() * 8 - 1; // the shift uses 6 bits of the count, as in C on x86-64
             return (bits & sign) != 0 ? bits | sign : bits;
         }
 
@@ -178,7 +176,7 @@ public final class StructLibrary {
             return bits >= 0 ? bits : (double) (bits >>> 1 | bits & 1) * 2;
         }
 
-        /** The value before, which {@code c0} takes as its size. */
+        /** Consumes the previous result, which {@code c0} uses as its size. */
         private int sizeBefore() {
             Object before = count == 0 ? null : results[count - 1];
             Double size = before instanceof LuaString text ? LuaNumbers.parse(text) : (Double) before;

@@ -11,14 +11,13 @@ import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.lua.value.LuaType;
 import org.jspecify.annotations.Nullable;
 
-/** The library {@code table}. Its functions ask no metatable, but for the order of what they sort. */
+/** The {@code table} library. It ignores metatables, except for comparisons in {@code sort}. */
 public final class TableLibrary {
-    /** How many moves of values are counted together. */
+    /** Work is accounted in batches of this size. */
     private static final int SPENT_AT_ONCE = 1024;
 
     private TableLibrary() {}
 
-    /** A table of its functions. */
     public static LuaTable open() {
         LuaTable table = new LuaTable(0, 9);
         LateFunction.add(table, TableLibrary::function, "concat foreach foreachi getn maxn insert remove setn sort");

@@ -8,9 +8,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of {@code table.sort}. A script can see which values are compared and in which order equal ones end, so this
- * is Lua's own quicksort: the pivot is the middle of the first, the middle and the last value, and the smaller part is
- * sorted first.
+ * One call of {@code table.sort}. Scripts can observe the comparisons and the order of equal values, so this is Lua's
+ * own quicksort: a median-of-three pivot, with the smaller partition sorted first.
  */
 final class TableSort {
     private static final int COMPARISONS_AT_ONCE = 256;
@@ -36,8 +35,8 @@ final class TableSort {
     }
 
     /**
-     * Sorts values of which nobody can tell how: strings only, or numbers only that are different when they are not the
-     * same. Else it changes nothing.
+     * Sorts with the JDK when the algorithm is unobservable: only strings, or only numbers other than NaN and -0.
+     * Otherwise returns false and changes nothing.
      */
     private boolean sortAlike() {
         Object first = table.get(1);
@@ -82,7 +81,7 @@ final class TableSort {
         return order == null ? call.isLess(a, b) : LuaCall.isTrue(LuaCall.first(call.invoke(order, a, b)));
     }
 
-    /** Puts the values at two places in order. */
+    /** Swaps two elements if they are out of order. */
     private void order(int low, int high) {
         Object a = table.get(low);
         Object b = table.get(high);
@@ -123,7 +122,7 @@ final class TableSort {
         }
     }
 
-    /** Moves what is less than the value in the middle before it, and gives the place where that one ends. */
+    /** Partitions around the middle element and returns its final index. */
     private int divide(int low, int high, int middle) {
         Object pivot = table.get(middle);
         table.set(middle, table.get(high - 1));

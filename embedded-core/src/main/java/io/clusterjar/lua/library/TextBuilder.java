@@ -5,10 +5,10 @@ import io.clusterjar.lua.value.LuaError;
 import io.clusterjar.lua.value.LuaString;
 import java.util.Arrays;
 
-/** Bytes that become a string. They grow, and each growth is claimed from the call before it is allocated. */
+/** A growable buffer for a Lua string. Each allocation is first checked against the script's memory limit. */
 final class TextBuilder {
     private static final int LEAST = 32;
-    /** The longest array that every JVM allocates. */
+    /** The largest array size that every JVM supports. */
     private static final int MOST = Integer.MAX_VALUE - 8;
 
     private final LuaCall call;
@@ -21,7 +21,7 @@ final class TextBuilder {
     }
 
     /**
-     * An array, when the call has the memory for it.
+     * Allocates an array within the script's memory limit.
      *
      * @throws LuaError {@code not enough memory}
      */
@@ -56,7 +56,7 @@ final class TextBuilder {
         add(source, 0, source.length);
     }
 
-    /** Adds the lowest {@code size} bytes of a number, the highest of them first; beyond 8 there are zeros. */
+    /** Appends the low {@code size} bytes, padded with zeros beyond 8. */
     void addBigEndian(long value, int size) {
         reserve(size);
         for (int i = size - 1; i >= 0; i--) {
@@ -64,7 +64,6 @@ final class TextBuilder {
         }
     }
 
-    /** Adds the lowest {@code size} bytes of a number, the lowest first; beyond 8 there are zeros. */
     void addLittleEndian(long value, int size) {
         reserve(size);
         for (int i = 0; i < size; i++) {
@@ -80,7 +79,10 @@ final class TextBuilder {
         }
     }
 
-    /** The array itself, with room for {@code count} more at {@link #length()}; {@link #advance} says what was put. */
+    /**
+     * Returns the backing array with {@code count} free bytes at {@link #length()}. Call {@link #advance} after
+     * writing.
+     */
     byte[] room(int count) {
         reserve(count);
         return bytes;
@@ -103,7 +105,7 @@ final class TextBuilder {
         }
     }
 
-    /** All that was added, once. */
+    /** Returns the string, which may share the backing array. The builder must not be used afterwards. */
     LuaString text() {
         return length == bytes.length ? LuaString.of(bytes) : LuaString.copyOf(bytes, 0, length);
     }

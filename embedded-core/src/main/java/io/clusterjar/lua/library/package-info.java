@@ -1,8 +1,10 @@
 /**
- * The libraries that know nothing but values: of Lua 5.1 {@code string}, {@code table}, {@code math} and the clock of
- * {@code os}, and those that Redis lays beside them: {@code cjson}, {@code cmsgpack}, {@code struct} and {@code bit}.
- * Each fills a table of functions; what state they have belongs to the instance. They see a script through
- * {@link io.clusterjar.lua.value.LuaCall} only, and ask it for memory and time before they take much of either.
+ * The Lua libraries: {@link StringLibrary}, {@link TableLibrary} and {@link MathLibrary} from Lua 5.1, and Redis'
+ * additions {@code cjson}, {@code cmsgpack}, {@code struct} and {@code bit}. Each builds a table of functions and has
+ * no static mutable state.
+ *
+ * <p>They do not depend on the VM. They use only {@link io.clusterjar.lua.value.LuaCall}, through which they account
+ * for large allocations and long-running work.
  */
 @NullMarked
 package io.clusterjar.lua.library;

@@ -7,24 +7,24 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /**
- * The decimal digits of a double, rounded as C's {@code printf} does: from the exact value, half to even.
+ * Computes the decimal digits of a double, rounded like C's {@code printf}: from the exact value, ties to even.
  *
- * <p>Nearly always one multiplication by a power of ten of 64 bits gives them: what it leaves uncertain is far smaller
- * than the distance to the next half. Where it is not, and for more than 17 digits, {@link BigDecimal} decides.
+ * <p>One multiplication by a 64-bit power of ten almost always suffices. {@link BigDecimal} is used if its error could
+ * affect the rounding, or for more than 17 digits.
  */
 final class DecimalDigits {
-    /** So many digits fit into a long with bits to spare for the fraction. */
+    /** The digits that fit in a long with bits to spare for the fraction. */
     private static final int MAX_FAST_DIGITS = 17;
 
     private static final int MIN_POWER = -310;
     private static final int MAX_POWER = 345;
-    /** Powers of ten up to this have no more than 64 significant bits. */
+    /** Powers of ten up to this have at most 64 significant bits. */
     private static final int MAX_EXACT_POWER = 27;
 
     private static final int MANTISSA_BITS = 52;
     private static final int EXPONENT_BIAS = 1075;
     private static final int EXPONENT_MASK = 0x7ff;
-    /** What a multiplication gives when it can't decide. */
+    /** Returned when the fast path cannot determine the rounding. */
     private static final long UNCERTAIN = -1;
 
     private static final long[] TENS = new long[19];
@@ -39,7 +39,8 @@ final class DecimalDigits {
         BigInteger power = BigInteger.ONE;
         for (int i = 0; i <= MAX_POWER; i++) {
             int bits = power.bitLength();
-            POWERS[i - MIN_POWER] = power.shiftRight(bits - Long.SIZE).longValue(); // to the left when negative
+            // shifts left if the distance is negative
+            POWERS[i - MIN_POWER] = power.shiftRight(bits - Long.SIZE).longValue();
             if (i > 0 && i <= -MIN_POWER) {
                 POWERS[-i - MIN_POWER] = BigInteger.ONE
                         .shiftLeft(bits + Long.SIZE - 1)
@@ -53,9 +54,9 @@ final class DecimalDigits {
     private DecimalDigits() {}
 
     /**
-     * Puts the first {@code count} digits of a finite value's size into {@code digits}.
+     * Writes the first {@code count} significant digits of a finite value, ignoring its sign.
      *
-     * @return the power of ten that the first digit counts
+     * @return the decimal exponent of the first digit
      */
     static int significant(double value, int count, byte[] digits) {
         double size = Math.abs(value);
@@ -83,7 +84,10 @@ final class DecimalDigits {
         return exact.precision() - exact.scale() - 1;
     }
 
-    /** The digits of a finite value's size down to {@code places} behind the point, at least one before it. */
+    /**
+     * Returns the digits of a finite value to {@code places} decimal places, with at least one integer digit and no
+     * sign.
+     */
     static byte[] toPlaces(double value, int places) {
         double size = Math.abs(value);
         long scaled = size < TENS[MAX_FAST_DIGITS] && places <= MAX_FAST_DIGITS ? scaled(size, places) : UNCERTAIN;
@@ -109,7 +113,7 @@ final class DecimalDigits {
         return digits;
     }
 
-    /** Puts a number of at most {@code count} digits at the beginning, with zeros before it. */
+    /** Writes a number as {@code count} digits with leading zeros. */
     private static void put(long number, int count, byte[] digits) {
         long rest = number;
         for (int i = count - 1; i >= 0; i--) {
@@ -119,7 +123,7 @@ final class DecimalDigits {
         }
     }
 
-    /** The power of ten of the first digit, or one less. */
+    /** Returns the decimal exponent of the first digit, or one less. */
     private static int leastExponent(double size) {
         long bits = Double.doubleToRawLongBits(size);
         int exponent = (int) (bits >>> MANTISSA_BITS);
@@ -129,7 +133,7 @@ final class DecimalDigits {
         return (int) (power * 1_292_913_986L >> Integer.SIZE); // log10(2)
     }
 
-    /** {@code size * 10^power}, rounded to a whole number of at most 18 digits; {@link #UNCERTAIN} when unsure. */
+    /** Returns {@code magnitude * 10^power} rounded to an integer of at most 18 digits, or {@link #UNCERTAIN}. */
     private static long scaled(double size, int power) {
         if (size == 0) {
             return 0;
@@ -152,7 +156,7 @@ final class DecimalDigits {
         } else if (fractionBits < 3 || fractionBits >= Long.SIZE) {
             return UNCERTAIN;
         }
-        // the exact product is less than two above this one
+        // the exact product exceeds this by less than 2
         long product = multiplyHigh(mantissa, factor);
         long whole = product >>> fractionBits;
         long fraction = product & (1L << fractionBits) - 1;
@@ -166,7 +170,7 @@ final class DecimalDigits {
         return fraction <= half - 2 ? whole : UNCERTAIN;
     }
 
-    /** The upper half of a product of numbers without sign. */
+    /** Returns the upper 64 bits of an unsigned product. */
     private static long multiplyHigh(long a, long b) {
         return Math.multiplyHigh(a, b) + (a >> 63 & b) + (b >> 63 & a);
     }

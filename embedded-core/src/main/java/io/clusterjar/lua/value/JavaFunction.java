@@ -1,15 +1,15 @@
 package io.clusterjar.lua.value;
 
 /**
- * A function written in Java. It reads its arguments from the call and says there what it returns; what it does not say
- * is nothing. It may keep state in its own fields only if that belongs to one machine.
+ * A Lua function implemented in Java. It reads its arguments from the call and sets its results there; by default it
+ * returns nothing. A stateful implementation must not be shared between VMs.
  */
 @FunctionalInterface
 public interface JavaFunction extends LuaFunction {
     /**
-     * Runs.
+     * Runs the function.
      *
-     * @throws LuaError what the script sees as an error
+     * @throws LuaError to raise an error in the script
      */
     void call(LuaCall call);
 }

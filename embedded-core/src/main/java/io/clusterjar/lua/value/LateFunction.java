@@ -4,8 +4,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function of a library that is made when it is first called. A JVM needs half a millisecond for each lambda that it
- * meets first, the libraries have more than a hundred, and a script calls few of them.
+ * A library function that is created on its first call. Linking a lambda takes about half a millisecond; the libraries
+ * have more than a hundred, and a script uses few.
  */
 public final class LateFunction implements JavaFunction {
     private final Function<String, JavaFunction> library;
@@ -18,10 +18,10 @@ public final class LateFunction implements JavaFunction {
     }
 
     /**
-     * Puts functions into the table of a library, in the order in which they are named.
+     * Adds functions to a library table in the given order.
      *
-     * @param library makes the one of a name
-     * @param names with a blank between each two
+     * @param library creates the function for a name
+     * @param names space-separated function names
      */
     public static void add(LuaTable table, Function<String, JavaFunction> library, String names) {
         for (String name : names.split(" ")) {

@@ -3,73 +3,70 @@ package io.clusterjar.lua.value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a function written in Java, as it sees it: arguments counted from 1, results, and the machine that runs
- * it. Valid during the call only. The checks and their texts are those of Lua's auxiliary library.
+ * The context of a call to a {@link JavaFunction}: its arguments, indexed from 1, its results and access to the VM.
+ * Valid only during the call. The argument checks and their messages are those of {@code lauxlib.c}.
  */
 public abstract class LuaCall {
-    /** So many values may stand for each other by {@code __index}. */
+    /** Maximum length of an {@code __index} chain ({@code MAXTAGLOOP}). */
     private static final int MAX_CHAIN = 100;
 
     private static final LuaString INDEX = LuaString.of("__index");
     private static final LuaString LESS = LuaString.of("__lt");
 
-    // ---- what the machine gives
+    // ---- implemented by the VM
 
-    /** How many arguments there are. */
     public abstract int count();
 
-    /** Argument {@code index}; nil when there are fewer. */
+    /** Returns an argument, or null if it is nil or absent. */
     public abstract @Nullable Object get(int index);
 
-    /** Returns nothing, one value or several. Said once, last. */
+    /** Sets the results. Call one overload once, as the last action. */
     public abstract void returns(@Nullable Object... values);
 
-    /** Returns one value. */
     public abstract void returns(@Nullable Object value);
 
-    /** Returns a number. */
     public abstract void returns(double value);
 
-    /** Calls a value as a function, and gives all that it returns. */
+    /** Calls a value and returns all its results. */
     public abstract @Nullable Object[] invoke(@Nullable Object function, @Nullable Object... arguments);
 
     /**
-     * Asks for memory before it is allocated, so that no script takes more than its budget.
+     * Checks an allocation against the script's memory limit. Call it before allocating.
      *
      * @throws LuaError {@code not enough memory}
      */
     public abstract void claim(long bytes);
 
     /**
-     * Counts work that takes long, about one step for an instruction or some ten bytes, so that a script can be stopped
-     * within a function, too.
+     * Accounts for work, so that a script can be aborted inside a long function. One step is about one instruction or
+     * ten bytes.
      */
     public abstract void spend(int steps);
 
-    /** Says that time has passed that no steps tell of: it is asked whether the script pauses as soon as that can. */
+    /** Reports time that is not counted in steps. The VM checks at the next opportunity whether to pause. */
     public void tookLong() {}
 
-    /** Where the function at {@code level} stands, as {@code chunk:line: }; level 1 called this one. May be empty. */
+    /** Returns {@code chunk:line: } for a stack level, or an empty string. Level 1 is the caller. */
     public abstract String where(int level);
 
-    /** What the caller calls this function, as in {@code bad argument #1 to 'rep'}; null when it has no name. */
+    /** Returns the function's name at the call site, as in {@code bad argument #1 to 'rep'}, or null. */
     protected abstract @Nullable String name();
 
-    /** Whether it is called as a method, so that the first argument is {@code self}. */
+    /** Returns true for a method call, whose first argument is {@code self}. */
     protected abstract boolean isMethod();
 
-    /** The metatable of any value, or null. */
+    /** Returns the metatable of any value, or null. */
     public abstract @Nullable LuaTable metatable(@Nullable Object value);
 
-    /** The text of any value as {@code tostring} gives it, by {@code __tostring} as well. */
+    /** Converts a value like {@code tostring}, but ignores {@code __tostring}. */
     public abstract LuaString text(@Nullable Object value);
 
-    // ---- what values can do
+    // ---- operations on values
 
     /**
-     * What is at {@code key} of any value, by {@code __index} as well.
+     * Returns {@code value[key]}, honouring {@code __index}.
      *
-     * @throws LuaError when the value can't be indexed
+     * @throws LuaError if the value cannot be indexed
      */
     public final @Nullable Object index(@Nullable Object value, @Nullable Object key) {
         Object at = value;
@@ -95,9 +92,9 @@ public abstract class LuaCall {
     }
 
     /**
-     * Whether {@code a < b}: of numbers, of strings, and by {@code __lt} of other values.
+     * Evaluates {@code a < b}, honouring {@code __lt}.
      *
-     * @throws LuaError {@code attempt to compare two table values}
+     * @throws LuaError if the values cannot be compared
      */
     public final boolean isLess(@Nullable Object a, @Nullable Object b) {
         if (a instanceof Double one && b instanceof Double other) {
@@ -111,7 +108,7 @@ public abstract class LuaCall {
         if (handler != null && isRawEqual(handler, event(b, LESS))) {
             return isTrue(first(invoke(handler, a, b)));
         }
-        // Lua looks at the third letter only, so that a string and a thread are two strings
+        // Lua compares only the third letter, so "string" and "thread" count as the same type.
         boolean same = type.toString().charAt(2) == otherType.toString().charAt(2);
         throw new LuaError(
                 same
@@ -119,12 +116,12 @@ public abstract class LuaCall {
                         : "attempt to compare " + type + " with " + otherType);
     }
 
-    /** Whether a condition takes a value as true: all but nil and false. */
+    /** Returns true for any value except nil and false. */
     public static boolean isTrue(@Nullable Object value) {
         return value != null && !Boolean.FALSE.equals(value);
     }
 
-    /** The first of the values that a function returned, or nil. */
+    /** Returns the first result, or null if there is none. */
     public static @Nullable Object first(@Nullable Object[] values) {
         return values.length == 0 ? null : values[0];
     }
@@ -138,14 +135,14 @@ public abstract class LuaCall {
         return one instanceof Double a && other instanceof Double b ? a.doubleValue() == b : one.equals(other);
     }
 
-    // ---- checks of arguments
+    // ---- argument checks
 
-    /** Whether argument {@code index} is there and not nil. */
+    /** Returns true if the argument is present and not nil. */
     public final boolean has(int index) {
         return get(index) != null;
     }
 
-    /** Argument {@code index}, which may be nil but has to be there. */
+    /** Returns a required argument, which may be nil. */
     public final @Nullable Object any(int index) {
         if (index > count()) {
             throw argumentError(index, "value expected");
@@ -153,7 +150,7 @@ public abstract class LuaCall {
         return get(index);
     }
 
-    /** A string, or a number as text. */
+    /** Returns a string argument. A number is converted. */
     public final LuaString string(int index) {
         Object value = get(index);
         if (value instanceof LuaString string) {
@@ -164,12 +161,11 @@ public abstract class LuaCall {
         throw typeError(index, "string");
     }
 
-    /** A string, or {@code otherwise} when it is nil or not there. */
     public final LuaString string(int index, LuaString otherwise) {
         return has(index) ? string(index) : otherwise;
     }
 
-    /** A number, or a text that is one. */
+    /** Returns a number argument. A numeric string is converted. */
     public final double number(int index) {
         Object value = get(index);
         if (value instanceof Double number) {
@@ -183,22 +179,19 @@ public abstract class LuaCall {
         throw typeError(index, "number");
     }
 
-    /** A number, or {@code otherwise} when it is nil or not there. */
     public final double number(int index, double otherwise) {
         return has(index) ? number(index) : otherwise;
     }
 
-    /** A number as a C program turns it into a whole one of 64 bits. */
+    /** Returns a number argument, cast to {@code long} as in C. */
     public final long integer(int index) {
         return LuaNumbers.toLong(number(index));
     }
 
-    /** A whole number, or {@code otherwise} when it is nil or not there. */
     public final long integer(int index, long otherwise) {
         return has(index) ? integer(index) : otherwise;
     }
 
-    /** A table. */
     public final LuaTable table(int index) {
         if (get(index) instanceof LuaTable table) {
             return table;
@@ -206,7 +199,6 @@ public abstract class LuaCall {
         throw typeError(index, "table");
     }
 
-    /** A function. */
     public final LuaFunction function(int index) {
         if (get(index) instanceof LuaFunction function) {
             return function;
@@ -216,18 +208,18 @@ public abstract class LuaCall {
 
     // ---- errors
 
-    /** An error that begins with where this function was called. */
+    /** Returns an error prefixed with the caller's position. */
     public final LuaError error(String message) {
         return new LuaError(where(1) + message);
     }
 
-    /** {@code bad argument #1 to 'rep' (string expected, got no value)}. */
+    /** Returns an error such as {@code bad argument #1 to 'rep' (string expected, got no value)}. */
     public final LuaError typeError(int index, String expected) {
         String got = index > count() ? "no value" : LuaType.of(get(index)).toString();
         return argumentError(index, expected + " expected, got " + got);
     }
 
-    /** {@code bad argument #1 to 'rep' (...)}. */
+    /** Returns an error such as {@code bad argument #1 to 'rep' (message)}. */
     public final LuaError argumentError(int index, String message) {
         String name = name();
         int at = index;

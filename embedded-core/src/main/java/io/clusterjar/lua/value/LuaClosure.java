@@ -1,7 +1,6 @@
 package io.clusterjar.lua.value;
 
-/** A function of a script. */
+/** A function written in Lua. The VM provides the implementation. */
 public abstract class LuaClosure extends LuaObject implements LuaFunction {
-    /** For the machine. */
     protected LuaClosure() {}
 }

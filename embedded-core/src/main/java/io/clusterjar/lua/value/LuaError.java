@@ -2,27 +2,28 @@ package io.clusterjar.lua.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** An error that a script can catch: any value, mostly a text that begins with where it happened. */
+/**
+ * An error that a script can catch. Its value can be any Lua value, and is usually a message with a position prefix.
+ */
 public final class LuaError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private static final LuaString NO_MEMORY = LuaString.of("not enough memory");
 
     /**
-     * Where an error happened.
+     * The location of an error.
      *
-     * @param source the name of the source, as it was given when that was compiled
+     * @param source the chunk name that was passed to the compiler
      */
     public record Place(LuaString source, int line) {}
 
-    /** In a function of Java that another one has called. */
+    /** The location of a Java function that another Java function called. */
     public static final Place IN_JAVA = new Place(LuaString.of("=[C]"), -1);
 
     private final transient @Nullable Object value;
     private transient @Nullable Place place;
     private final boolean settled;
 
-    /** An error with any value. */
     public LuaError(@Nullable Object value) {
         this(value, false);
     }
@@ -33,37 +34,35 @@ public final class LuaError extends RuntimeException {
         this.settled = settled;
     }
 
-    /** An error that the handler of an {@code xpcall} does not see, or has seen already. */
+    /** Creates an error that bypasses {@code xpcall} message handlers, for example because it is a handler's result. */
     public static LuaError settled(@Nullable Object value) {
         return new LuaError(value, true);
     }
 
-    /** {@code not enough memory}. */
     public static LuaError noMemory() {
         return settled(NO_MEMORY);
     }
 
-    /** An error with a text of one byte a char, as it is. */
+    /** Creates an error from a message with one char per byte. No position is added. */
     public LuaError(String text) {
         this(LuaString.of(text));
     }
 
-    /** Whether no handler of an {@code xpcall} is to be asked. */
+    /** Returns true if the error bypasses {@code xpcall} message handlers. */
     public boolean isSettled() {
         return settled;
     }
 
-    /** What the script sees. */
     public @Nullable Object value() {
         return value;
     }
 
-    /** Where it happened, or was thrown again; null before a machine has seen it. */
+    /** Returns where the error was raised or rethrown, or null if the VM has not recorded that yet. */
     public @Nullable Place place() {
         return place;
     }
 
-    /** Says where it happened, for the machine; who says so first is right. */
+    /** Records the location. Only the first call has an effect. */
     public void happened(Place where) {
         if (place == null) {
             place = where;

@@ -1,4 +1,4 @@
 package io.clusterjar.lua.value;
 
-/** A function: a closure of a script, or one written in Java. Equal only to itself. */
+/** A Lua closure or a Java function. Compared by identity. */
 public interface LuaFunction {}

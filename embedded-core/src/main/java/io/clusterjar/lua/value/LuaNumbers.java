@@ -2,11 +2,11 @@ package io.clusterjar.lua.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** Numbers as texts and the reverse, and as a C program on x86-64 turns them into whole ones. */
+/** Converts Lua numbers to and from strings and integers, with the results of C on x86-64. */
 public final class LuaNumbers {
     /**
-     * What an x86 processor gives where there is no result, as {@code 0/0} does: it has a sign, and texts show it. Java
-     * doesn't promise to keep the sign of such a value, but does so when it is handed on.
+     * The default NaN of x86, as produced by {@code 0/0}. Its sign bit is set and appears in formatted output. Java
+     * does not guarantee the sign of a NaN, but preserves it when the value is only copied.
      */
     public static final double NO_NUMBER = Double.longBitsToDouble(0xfff8000000000000L);
 
@@ -22,7 +22,7 @@ public final class LuaNumbers {
 
     private LuaNumbers() {}
 
-    /** The text of a number: {@code %.14g}. */
+    /** Formats a number like {@code %.14g}. */
     public static LuaString text(double value) {
         long whole = (long) value;
         if (whole == value && Math.abs(value) < WHOLE_BELOW) {
@@ -61,14 +61,14 @@ public final class LuaNumbers {
     }
 
     /**
-     * The number that a text stands for, as {@code tonumber} and arithmetic read it; null when it is none. What C's
-     * {@code strtod} takes is one, hexadecimal digits and {@code inf} included; a zero byte ends the text.
+     * Parses a string like {@code tonumber}, or returns null. Accepts the syntax of {@code strtod}, including
+     * hexadecimal and {@code inf}. A NUL ends the string.
      */
     public static @Nullable Double parse(LuaString text) {
         return NumberReader.read(text.bytes());
     }
 
-    /** {@code a ^ b}, as C's {@code pow}: 1 to whatever power is 1, and so is -1 to an infinite one. */
+    /** Computes C's {@code pow}: 1 to any power is 1, and so is -1 to an infinite power. */
     public static double power(double a, double b) {
         if (b == 2) {
             return a * a;
@@ -80,27 +80,27 @@ public final class LuaNumbers {
         if (a == 1 || a == -1 && Double.isInfinite(b)) {
             return 1;
         } else if (Double.isNaN(a)) {
-            return Math.abs(b % 2) == 1 ? Double.NaN : a; // odd powers turn the sign of what is no number, too
+            return Math.abs(b % 2) == 1 ? Double.NaN : a; // an odd power also flips the sign of NaN
         }
         return Double.isNaN(b) ? b : NO_NUMBER;
     }
 
-    /** As {@code (long) value} in C: what does not fit is the least number. */
+    /** Casts like {@code (long) value} in C. Values out of range become {@code Long.MIN_VALUE}. */
     public static long toLong(double value) {
         return value >= -0x1p63 && value < 0x1p63 ? (long) value : Long.MIN_VALUE;
     }
 
-    /** As {@code (unsigned long) value} in C: numbers below zero are counted down from 2^64. */
+    /** Casts like {@code (unsigned long) value} in C. Negative values wrap modulo 2^64. */
     public static long toUnsigned(double value) {
         return value >= 0x1p63 ? toLong(value - 0x1p63) ^ Long.MIN_VALUE : toLong(value);
     }
 
-    /** As {@code (int) value} in C: what does not fit is the least number. */
+    /** Casts like {@code (int) value} in C. Values out of range become {@code Integer.MIN_VALUE}. */
     public static int toInt(double value) {
         return value > -0x1p31 - 1 && value < 0x1p31 ? (int) value : Integer.MIN_VALUE;
     }
 
-    /** A whole number without sign, as the nearest double. */
+    /** Returns the double nearest to an unsigned integer. */
     public static double fromUnsigned(long value) {
         return value >= 0 ? value : ((value >>> 1) | (value & 1)) * 2.0;
     }

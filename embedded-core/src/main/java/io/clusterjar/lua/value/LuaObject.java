@@ -1,14 +1,14 @@
 package io.clusterjar.lua.value;
 
-/** What is equal only to itself: tables, functions of scripts, coroutines. */
+/** A value that is compared by identity: a table, closure or coroutine. */
 public abstract class LuaObject {
     private int hash;
 
     LuaObject() {}
 
     /**
-     * Where a table looks for it. Given when a table first asks, by what that table has counted, so that the order of
-     * {@code next} is the same in every run.
+     * Returns the hash, which the first table to use this key assigns from a counter. The order of {@code next} is
+     * therefore deterministic.
      */
     final int hash(LuaTable asking) {
         if (hash == 0) {

@@ -4,9 +4,8 @@ import io.clusterjar.base.Bytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A string of Lua: any bytes. Immutable: whoever hands bytes over does not change them afterwards. */
+/** An immutable Lua string, which can contain any bytes. */
 public final class LuaString implements Comparable<LuaString> {
-    /** The string without a byte. */
     public static final LuaString EMPTY = new LuaString(Bytes.EMPTY);
 
     private final byte[] bytes;
@@ -16,39 +15,37 @@ public final class LuaString implements Comparable<LuaString> {
         this.bytes = bytes;
     }
 
-    /** The string of these bytes, which belong to it from now on. */
+    /** Wraps an array without copying it. The caller must not modify it afterwards. */
     public static LuaString of(byte[] bytes) {
         return bytes.length == 0 ? EMPTY : new LuaString(bytes);
     }
 
-    /** The string of a text of one char a byte, as {@link #toString} gives it. */
+    /** Encodes text as ISO 8859-1; the inverse of {@link #toString}. */
     public static LuaString of(String text) {
         return of(Bytes.latin1(text));
     }
 
-    /** The string of some of the bytes, copied. */
     public static LuaString copyOf(byte[] bytes, int offset, int length) {
         return of(Arrays.copyOfRange(bytes, offset, offset + length));
     }
 
-    /** The bytes themselves: not to be changed. */
+    /** Returns the backing array, which must not be modified. */
     public byte[] bytes() {
         return bytes;
     }
 
-    /** How many bytes it has. */
     public int length() {
         return bytes.length;
     }
 
-    /** The byte at {@code index}, from 0, as 0 to 255. */
+    /** Returns the unsigned byte at a zero-based index. */
     public int byteAt(int index) {
         return bytes[index] & 0xff;
     }
 
     /**
-     * Lua 5.1's own hash, by which the order of {@code next} goes, but for one thing: in Redis every byte of a long
-     * string counts, so that nobody can make many that fall together.
+     * Returns the Lua 5.1 string hash, which determines the order of {@code next}. As in Redis, every byte of a long
+     * string is hashed, to resist collision attacks.
      */
     @Override
     public int hashCode() {
@@ -71,13 +68,13 @@ public final class LuaString implements Comparable<LuaString> {
                         && Arrays.equals(bytes, string.bytes);
     }
 
-    /** By bytes without sign, as in the C locale. */
+    /** Compares unsigned bytes, as in the C locale. */
     @Override
     public int compareTo(LuaString other) {
         return Arrays.compareUnsigned(bytes, other.bytes);
     }
 
-    /** The text of one char a byte, so that nothing is lost on the way through messages. */
+    /** Decodes as ISO 8859-1, so that the bytes survive in messages. */
     @Override
     public String toString() {
         return Bytes.text(bytes);

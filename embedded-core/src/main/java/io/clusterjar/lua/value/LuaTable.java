@@ -4,25 +4,25 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table: an array for the keys 1 to n, of which more than half are used, and a hash table for all others. Sizes,
- * places and the moment of growing are those of Lua 5.1, because scripts see them: in the order of {@code next}, and in
- * the border that {@code #} finds when there are holes.
+ * A Lua table ({@code ltable.c}): an array part for the keys 1 to n, more than half of which are used, and a hash part
+ * for the rest. Sizes, positions and rehash timing match Lua 5.1, because scripts observe them in the order of
+ * {@code next} and in the result of {@code #} on a table with holes.
  *
- * <p>Keys of the hash table lie in chained scatter with Brent's variation: a key that is not in its main position has
- * been pushed out by one that is. A removed key keeps its place until the table grows, so that {@code next} can go on
- * from it.
+ * <p>The hash part is a chained scatter table with Brent's variation: if a key is not in its main position, the
+ * colliding key is in its own. A removed key keeps its node until a rehash, so that {@code next} can continue from it.
+ * A <i>slot</i> is an index into the array part followed by the hash part.
  *
- * <p>These accesses are raw: they ask no metatable, and it is for those who call to respect {@link #isReadOnly()}.
+ * <p>All access is raw. Metatables are ignored, and callers must check {@link #isReadOnly()}.
  */
 public final class LuaTable extends LuaObject {
     private static final int MAX_BITS = 26;
     private static final int MAX_ARRAY = 1 << MAX_BITS;
     private static final int GOLDEN = 0x9E3779B9;
-    /** What a place takes, with a part of what lies there. */
+    /** Estimated memory per slot, including a share of its content. */
     private static final long PLACE_BYTES = 16;
 
     private static final @Nullable Object[] NO_VALUES = {};
-    /** The hash part of a table that has none: never written. */
+    /** The shared empty hash part. Never written. */
     private static final @Nullable Object[] NO_NODES = {null};
 
     private static final int[] NO_CHAIN = {-1};
@@ -30,19 +30,17 @@ public final class LuaTable extends LuaObject {
     private @Nullable Object[] array = NO_VALUES;
     private @Nullable Object[] keys = NO_NODES;
     private @Nullable Object[] values = NO_NODES;
-    /** The next node with the same main position, or -1. */
+    /** The next node in each collision chain, or -1. */
     private int[] chain = NO_CHAIN;
-    /** All nodes from here on are taken. */
+    /** No node at or above this index is free. */
     private int lastFree;
 
     private @Nullable LuaTable metatable;
     private boolean readOnly;
     private int objectsSeen;
 
-    /** An empty table. */
     public LuaTable() {}
 
-    /** An empty table with room for so many values from 1 on and so many others. */
     public LuaTable(int arraySize, int hashSize) {
         if (arraySize > 0) {
             array = new Object[arraySize];
@@ -54,44 +52,43 @@ public final class LuaTable extends LuaObject {
         return ++objectsSeen * GOLDEN | 1;
     }
 
-    // ---- properties
 
-    /** Its metatable, or null. */
     public @Nullable LuaTable metatable() {
         return metatable;
     }
 
-    /** Gives it a metatable, or none. */
     public void metatable(@Nullable LuaTable table) {
         metatable = table;
     }
 
-    /** Whether scripts may not change it. */
+    /** Returns true if scripts must not modify the table. */
     public boolean isReadOnly() {
         return readOnly;
     }
 
-    /** Lets scripts change it no more, or again. */
     public void readOnly(boolean on) {
         readOnly = on;
     }
 
-    /** How many places there are, for those who look at all: see {@link #keyAt} and {@link #valueAt}. */
+    /** Returns the number of slots, for iterating with {@link #keyAt} and {@link #valueAt}. */
     public int places() {
         return array.length + keys.length;
     }
 
-    /** What is to be claimed when it had so many places before something was put there: nothing if it has not grown. */
+    /**
+     * Returns the memory to account for after an insertion, given the previous slot count. It is 0 if the size is
+     * unchanged.
+     */
     public long grownBytes(int placesBefore) {
         return places() == placesBefore ? 0 : PLACE_BYTES * places();
     }
 
-    /** How many of them, the first ones, are for the whole numbers from 1 on: there, the key is the place plus 1. */
+    /** Returns the size of the array part, in which slot {@code i} has the key {@code i + 1}. */
     public int arrayPlaces() {
         return array.length;
     }
 
-    /** The key at a place; null where none is. */
+    /** Returns the key in a slot, or null if the slot is empty. */
     public @Nullable Object keyAt(int place) {
         if (place < array.length) {
             return array[place] == null ? null : (Object) (place + 1.0);
@@ -100,14 +97,13 @@ public final class LuaTable extends LuaObject {
         return values[node] == null ? null : keys[node];
     }
 
-    /** The value at a place; null where none is. */
+    /** Returns the value in a slot, or null if the slot is empty. */
     public @Nullable Object valueAt(int place) {
         return place < array.length ? array[place] : values[place - array.length];
     }
 
-    // ---- looking up
+    // ---- lookup
 
-    /** What is at {@code key}; nil when there is nothing. */
     public @Nullable Object get(@Nullable Object key) {
         if (key instanceof LuaString string) {
             return get(string);
@@ -120,7 +116,6 @@ public final class LuaTable extends LuaObject {
         return node < 0 ? null : values[node];
     }
 
-    /** What is at a string. */
     public @Nullable Object get(LuaString key) {
         @Nullable Object[] in = keys;
         int node = key.hashCode() & in.length - 1;
@@ -134,12 +129,10 @@ public final class LuaTable extends LuaObject {
         return null;
     }
 
-    /** What is at a text. */
     public @Nullable Object get(String key) {
         return get(LuaString.of(key));
     }
 
-    /** What is at a number. */
     public @Nullable Object get(double key) {
         int index = (int) key;
         if (index == key) {
@@ -149,7 +142,6 @@ public final class LuaTable extends LuaObject {
         return node < 0 ? null : values[node];
     }
 
-    /** What is at a whole number. */
     public @Nullable Object get(int key) {
         if (key - 1 >= 0 && key - 1 < array.length) {
             return array[key - 1];
@@ -186,11 +178,11 @@ public final class LuaTable extends LuaObject {
         return -1;
     }
 
-    // ---- where keys belong
+    // ---- hashing
 
     private int mainPosition(double key) {
         if (key == 0) {
-            return 0; // minus zero is zero
+            return 0; // -0 equals 0
         }
         long bits = Double.doubleToRawLongBits(key);
         return modulo((int) bits + (int) (bits >>> 32));
@@ -212,7 +204,7 @@ public final class LuaTable extends LuaObject {
         } else if (key instanceof LuaPointer pointer) {
             return modulo((int) pointer.address());
         }
-        return 0; // a function of Java
+        return 0; // a Java function
     }
 
     private static int arrayIndex(@Nullable Object key) {
@@ -225,18 +217,17 @@ public final class LuaTable extends LuaObject {
         return 0;
     }
 
-    // ---- changing
+    // ---- updates
 
     /**
-     * Puts {@code value} there; nil removes it.
+     * Sets a value. Null removes the entry.
      *
-     * @throws LuaError when the key is nil or not a number ({@code table index is nil}, {@code table index is NaN})
+     * @throws LuaError if the key is nil or NaN
      */
     public void set(@Nullable Object key, @Nullable Object value) {
         put(place(key), value);
     }
 
-    /** Puts {@code value} at a whole number. */
     public void set(int key, @Nullable Object value) {
         if (key - 1 >= 0 && key - 1 < array.length) {
             array[key - 1] = value;
@@ -245,16 +236,13 @@ public final class LuaTable extends LuaObject {
         }
     }
 
-    /** Puts {@code value} at a text. */
     public void set(String key, @Nullable Object value) {
         set(LuaString.of(key), value);
     }
 
     /**
-     * Puts {@code value} at a number if that has a place in the array part and no metatable is to be asked; else does
-     * nothing.
-     *
-     * @return whether it was put there
+     * Sets a value if the key is in the array part, the table is writable and no {@code __newindex} can apply.
+     * Otherwise returns false.
      */
     public boolean replace(double key, @Nullable Object value) {
         int index = (int) key - 1;
@@ -269,7 +257,7 @@ public final class LuaTable extends LuaObject {
         return true;
     }
 
-    /** Puts {@code value} at a place that {@link #place} gave. */
+    /** Sets the value in a slot that {@link #place} returned. */
     public void put(int place, @Nullable Object value) {
         if (place < array.length) {
             array[place] = value;
@@ -279,10 +267,10 @@ public final class LuaTable extends LuaObject {
     }
 
     /**
-     * The place of a key, which gets one if it has none: as in Lua 5.1, even if nil is put there. Valid until the next
-     * change.
+     * Returns the slot of a key, inserting the key if it is absent. As in Lua 5.1, assigning nil also inserts. The slot
+     * is valid until the next change.
      *
-     * @throws LuaError when the key is nil or not a number
+     * @throws LuaError if the key is nil or NaN
      */
     public int place(@Nullable Object key) {
         int index = arrayIndex(key);
@@ -305,7 +293,7 @@ public final class LuaTable extends LuaObject {
         return array.length + node;
     }
 
-    /** Gives a new key a node: its own, or a free one; -1 when none is free. */
+    /** Inserts a new key and returns its node, or -1 if the hash part is full ({@code newkey}). */
     private int add(Object key) {
         int main = mainPosition(key);
         if (values[main] == null && keys != NO_NODES) {
@@ -317,13 +305,13 @@ public final class LuaTable extends LuaObject {
             return -1;
         }
         int other = mainPosition(keyOf(main));
-        if (other == main) { // the one that is there is in its place: the new one goes elsewhere
+        if (other == main) { // the colliding key is in its main position: use the free node
             keys[free] = key;
             chain[free] = chain[main];
             chain[main] = free;
             return free;
         }
-        while (chain[other] != main) { // it is not: it has to go
+        while (chain[other] != main) { // otherwise move the colliding key to the free node
             other = chain[other];
         }
         chain[other] = free;
@@ -351,7 +339,7 @@ public final class LuaTable extends LuaObject {
         return -1;
     }
 
-    // ---- growing
+    // ---- resizing
 
     private void makeNodes(int count) {
         if (count == 0) {
@@ -386,9 +374,9 @@ public final class LuaTable extends LuaObject {
         return 1;
     }
 
-    /** Makes room for one more key: as much of it in the array as is more than half used. */
+    /** Resizes for one more key, choosing the largest array part that is more than half used. */
     private void grow(Object newKey) {
-        int[] slices = new int[MAX_BITS + 1]; // keys above 2^(i-1), up to 2^i
+        int[] slices = new int[MAX_BITS + 1]; // counts of keys in (2^(i-1), 2^i]
         int candidates = 0;
         for (int i = 0; i < array.length; i++) {
             if (array[i] != null) {
@@ -423,7 +411,7 @@ public final class LuaTable extends LuaObject {
         resize(arraySize, total - inArray);
     }
 
-    /** Gives both parts other sizes. Where there is no memory for that, the table is what it was. */
+    /** Resizes both parts. The table is unchanged if an allocation fails. */
     private void resize(int arraySize, int hashSize) {
         @Nullable Object[] oldArray = array;
         @Nullable Object[] oldKeys = keys;
@@ -445,7 +433,7 @@ public final class LuaTable extends LuaObject {
         }
     }
 
-    /** Moves all to new arrays; nothing in the old ones changes. */
+    /** Moves all entries to new arrays, without modifying the old ones. */
     private void move(int arraySize, int hashSize) {
         @Nullable Object[] oldArray = array;
         @Nullable Object[] oldKeys = keys;
@@ -466,16 +454,16 @@ public final class LuaTable extends LuaObject {
         }
     }
 
-    /** Makes the array part at least so long, for values that come one after another. */
+    /** Grows the array part to at least this size. */
     public void reserve(int arraySize) {
         if (arraySize > array.length) {
             resize(arraySize, keys == NO_NODES ? 0 : keys.length);
         }
     }
 
-    // ---- order
+    // ---- length and iteration
 
-    /** A border, as {@code #} finds it: a key that is there, or 0, while the one after it is not. */
+    /** Returns a border, like {@code #}: an n such that key n is present or n is 0, and key n + 1 is absent. */
     public int length() {
         int above = array.length;
         if (above > 0 && array[above - 1] == null) {
@@ -498,7 +486,7 @@ public final class LuaTable extends LuaObject {
         int above = from + 1;
         while (get(above) != null) {
             below = above;
-            if (above > Integer.MAX_VALUE / 2) { // made to mislead: look at each
+            if (above > Integer.MAX_VALUE / 2) { // pathological table: use a linear search
                 int border = 1;
                 while (get(border) != null) {
                     border++;
@@ -519,8 +507,7 @@ public final class LuaTable extends LuaObject {
     }
 
     /**
-     * The place after that of {@code key} where there is something, for {@link #keyAt} and {@link #valueAt}; the first
-     * after nil; -1 after the last.
+     * Returns the first occupied slot after that of {@code key}, or -1. A null key starts the iteration.
      *
      * @throws LuaError {@code invalid key to 'next'}
      */
@@ -542,9 +529,8 @@ public final class LuaTable extends LuaObject {
     }
 
     /**
-     * The place after {@code last}, where {@code key} was found: what {@link #nextPlace(Object)} gives, mostly without
-     * looking for the key again. {@code key} is null for a number, which is {@code number}. It may be any other place as
-     * well, or none: then the key is looked for.
+     * Like {@link #nextPlace(Object)}, but skips the lookup if the key is still in slot {@code last}, which is only a
+     * hint. For a numeric key, pass null and {@code number}.
      */
     public int nextPlace(int last, @Nullable Object key, double number) {
         boolean isThere;
@@ -557,7 +543,7 @@ public final class LuaTable extends LuaObject {
         return isThere ? placeFrom(last + 1) : nextPlace(key == null ? (Object) number : key);
     }
 
-    /** Whether the key at a place is a whole number: the one after the place's own. */
+    /** Returns true if the slot is in the array part. */
     public boolean isIndex(int place) {
         return place < array.length;
     }
@@ -578,7 +564,7 @@ public final class LuaTable extends LuaObject {
     }
 
     /**
-     * The key after {@code key} in the order of {@code next}; the first after nil; null after the last.
+     * Returns the key after {@code key} in the order of {@code next}, or null. A null key starts the iteration.
      *
      * @throws LuaError {@code invalid key to 'next'}
      */

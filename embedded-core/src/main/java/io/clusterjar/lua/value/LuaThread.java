@@ -1,7 +1,6 @@
 package io.clusterjar.lua.value;
 
-/** A coroutine. */
+/** A coroutine. The VM provides the implementation. */
 public abstract class LuaThread extends LuaObject {
-    /** For the machine. */
     protected LuaThread() {}
 }

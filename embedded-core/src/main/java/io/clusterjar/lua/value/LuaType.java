@@ -2,7 +2,7 @@ package io.clusterjar.lua.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** The types of Lua, with the names that scripts see. */
+/** The Lua value types. */
 public enum LuaType {
     NIL,
     BOOLEAN,
@@ -15,7 +15,6 @@ public enum LuaType {
 
     private final LuaString text = LuaString.of(name().toLowerCase(java.util.Locale.ROOT));
 
-    /** The type of a value. */
     public static LuaType of(@Nullable Object value) {
         if (value == null) {
             return NIL;
@@ -36,7 +35,7 @@ public enum LuaType {
         return USERDATA;
     }
 
-    /** Its name, as {@code type(v)} gives it. */
+    /** Returns the name as {@code type(v)} reports it. */
     public LuaString text() {
         return text;
     }

@@ -4,18 +4,18 @@ import io.clusterjar.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a number as C's {@code strtod} does in the C locale: blanks and a sign, then decimal or hexadecimal digits with
- * fraction and exponent, {@code inf}, {@code infinity} or {@code nan}. As Lua hands it over, a text ends at its first
- * zero byte, and only blanks may follow the number.
+ * Parses a number like {@code strtod} in the C locale: white space, a sign, then a decimal or hexadecimal number,
+ * {@code inf}, {@code infinity} or {@code nan}. As in Lua, the input ends at its first NUL, and only white space may
+ * follow the number.
  */
 final class NumberReader {
-    /** Powers of ten that are doubles without rounding. */
+    /** The powers of ten that are exact doubles. */
     private static final double[] EXACT_TENS = new double[23];
 
     private static final long EXACT_BELOW = 1L << 53;
-    /** One more digit still fits into a long. */
+    /** Below this, another digit fits in a long. */
     private static final long MAX_DIGITS = 100_000_000_000_000_000L;
-    /** Beyond this an exponent only says zero or infinity; it keeps sums of exponents from running over. */
+    /** Larger exponents yield zero or infinity anyway. The cap prevents overflow. */
     private static final int MAX_EXPONENT = 1_000_000;
 
     static {
@@ -59,7 +59,7 @@ final class NumberReader {
         return peek(0) != 0 ? null : (Double) (sign == '-' ? -size : size);
     }
 
-    /** The byte so far ahead; 0 at the end. */
+    /** Returns the byte at the given distance, or 0 past the end. */
     private int peek(int ahead) {
         return at + ahead < text.length ? text[at + ahead] & 0xff : 0;
     }
@@ -83,7 +83,7 @@ final class NumberReader {
         int start = at;
         long digits = 0;
         int scale = 0;
-        boolean all = true; // whether digits holds them all
+        boolean all = true; // false once digits are dropped
         int count = 0;
         boolean fraction = false;
         for (int c = peek(0); isDigit(c) || c == '.' && !fraction; c = peek(0)) {
@@ -122,7 +122,7 @@ final class NumberReader {
         return Double.parseDouble(Bytes.text(text, start, at - start));
     }
 
-    /** The exponent behind its letter: without one the letter is no part of the number, and nothing may follow that. */
+    /** Parses the exponent after its marker. A marker without digits makes the input invalid. */
     private int exponent() {
         int sign = peek(0);
         if (sign == '-' || sign == '+') {

@@ -1,20 +1,19 @@
 package io.clusterjar.lua.value;
 
 /**
- * The size of a finite number in the layouts of C's {@code printf}: {@code %e}, {@code %f} and {@code %g}. Signs,
- * widths and capitals are the caller's.
+ * Formats the magnitude of a finite number like {@code %e}, {@code %f} and {@code %g} in C. The caller handles sign,
+ * width and case. Each method writes at offset {@code at} and returns the end offset.
  */
 public final class NumberText {
-    /** So much is enough for any number in any of the layouts with up to 99 digits behind the point. */
+    /** Sufficient for any number with a precision of up to 99. */
     public static final int MAX_LENGTH = 512;
 
     private NumberText() {}
 
     /**
-     * {@code %g}: {@code precision} digits, with an exponent when the number is very small or has more digits.
+     * Formats like {@code %g}.
      *
-     * @param keepsZeros whether zeros at the end stay, and the point ({@code #})
-     * @return where the text ends that begins at {@code at}
+     * @param keepsZeros true for the {@code #} flag, which keeps trailing zeros and the decimal point
      */
     public static int general(double value, int precision, boolean keepsZeros, byte[] out, int at) {
         int count = Math.max(precision, 1);
@@ -52,10 +51,9 @@ public final class NumberText {
     }
 
     /**
-     * {@code %e}: one digit before the point and {@code places} behind it.
+     * Formats like {@code %e}.
      *
-     * @param keepsPoint whether the point stays where nothing is behind it ({@code #})
-     * @return where the text ends that begins at {@code at}
+     * @param keepsPoint true for the {@code #} flag, which always writes the decimal point
      */
     public static int scientific(double value, int places, boolean keepsPoint, byte[] out, int at) {
         byte[] digits = new byte[places + 1];
@@ -64,10 +62,9 @@ public final class NumberText {
     }
 
     /**
-     * {@code %f}: {@code places} digits behind the point.
+     * Formats like {@code %f}.
      *
-     * @param keepsPoint whether the point stays where nothing is behind it ({@code #})
-     * @return where the text ends that begins at {@code at}
+     * @param keepsPoint true for the {@code #} flag, which always writes the decimal point
      */
     public static int fixed(double value, int places, boolean keepsPoint, byte[] out, int at) {
         byte[] digits = DecimalDigits.toPlaces(value, places);

@@ -1,7 +1,7 @@
 /**
- * The values of Lua 5.1, and what a function written in Java sees of its call. Nil is {@code null}; booleans and numbers
- * are {@link Boolean} and {@link Double}; everything else has a type of this room. Knows neither how scripts are
- * compiled nor how they run, and nothing of Redis.
+ * Lua 5.1 values, such as {@link LuaTable} and {@link LuaString}, and the calling convention for Java functions,
+ * {@link LuaCall}. Nil is {@code null}, booleans are {@link Boolean} and numbers are {@link Double}. Does not depend on
+ * the compiler, the VM or the Redis engine.
  */
 @NullMarked
 package io.clusterjar.lua.value;
