@@ -7,20 +7,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who comes to a cluster whose nodes are up, or leaves it: at once in the state that {@code redis-cli --cluster
- * add-node} and {@code del-node} end in, when the news has reached all.
+ * Adds a node to a running cluster or removes one, directly producing the converged state that follows {@code redis-cli
+ * --cluster add-node} or {@code del-node}.
  */
 public final class Arrival {
     private Arrival() {}
 
     /**
-     * Lets a node that has not started yet be one of them. It has no slots.
+     * Adds a node that has not started yet. It gets no slots.
      *
-     * @param newcomer its part in the cluster
-     * @param self what the others are to know of it
-     * @param present those that are up, at least one
-     * @param members what is known of them, in the same order
-     * @param master the one of {@code members} that it is to replicate; null when it is to be a master
+     * @param self the description of the new node
+     * @param present the running nodes, at least one
+     * @param members their descriptions, in the same order
+     * @param master the element of {@code members} to replicate from, or null to join as a master
      */
     public static void join(
             ClusterAgent newcomer,
@@ -30,7 +29,7 @@ public final class Arrival {
             ClusterPlan.@Nullable Member master) {
         int guide = 0;
         while (master != null && !members.get(guide).id().equals(master.id())) {
-            guide++; // a replica must know its master as that one is
+            guide++; // a replica copies its master's view, so that it knows the master's current state
         }
         StringBuilder own = new StringBuilder(200);
         self.line(own, true, master, 0);
@@ -54,7 +53,7 @@ public final class Arrival {
                 agent.brain().membership().connectAll(agent.engine().clock().nowMs()));
     }
 
-    /** Lets all who stay forget the node of that id. */
+    /** Makes the remaining nodes forget the node with that ID. */
     public static void leave(String id, List<ClusterAgent> staying) {
         staying.forEach(agent -> agent.forget(id));
     }

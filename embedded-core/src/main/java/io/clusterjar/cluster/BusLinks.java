@@ -11,9 +11,11 @@ import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A node's links to the others of its cluster, and what an operator does to them. Used on the node's own thread. */
+/**
+ * A node's bus links, the bus events deferred during a script, and the {@code DEBUG} operations on links. Confined to
+ * the node's thread.
+ */
 public final class BusLinks {
-    /** No type of packets. */
     static final int NO_TYPE = -1;
 
     /** Deferred events are handled early when there are this many, so that they cannot fill the heap. */
@@ -33,7 +35,7 @@ public final class BusLinks {
         this.clock = clock;
     }
 
-    /** A link to {@code node}, or from a node that is not known yet when that is null. */
+    /** Creates an outbound link to {@code node}, or an inbound link if it is null. */
     StreamLink open(@Nullable KnownNode node) {
         StreamLink link = new StreamLink(agent, clock, node);
         links.add(link);
@@ -44,7 +46,7 @@ public final class BusLinks {
         links.remove(link);
     }
 
-    /** Ends all without a word to the brain. */
+    /** Resets all links without notifying the state machine. */
     void drop() {
         for (StreamLink link : List.copyOf(links)) {
             link.drop();
@@ -95,7 +97,7 @@ public final class BusLinks {
         }
     }
 
-    /** Packets of that type are lost from now on; of none when it is negative. */
+    /** Drops all further received packets of that type. A negative value disables the filter. */
     public void dropPackets(int type) {
         droppedType = type;
     }
@@ -105,9 +107,9 @@ public final class BusLinks {
     }
 
     /**
-     * Ends the link {@code to} a node, the one {@code from} it, or {@code all}.
+     * Closes the link {@code to} a node, the one {@code from} it, or {@code all}.
      *
-     * @throws CommandError when there is no such node or direction
+     * @throws CommandError if the node or direction is unknown
      */
     public void kill(String nodeId, String direction) {
         KnownNode node = agent.state().lookup(nodeId);

@@ -31,11 +31,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as a member of a cluster, from its first turn to its last: it opens the bus, takes its place, lets its brain
- * think in time, and tells the engine who serves which slot. What the brain wants done {@link ClusterHost} does.
+ * The cluster subsystem of a node. It listens on the bus, drives the state machine with events and a cron, and installs
+ * redirects in the engine. {@link ClusterHost} executes the state machine's actions.
  *
- * <p>Life: constructed, for a node of a new cluster {@link #adopt}, {@link #start}, at the end {@link #close}. Used on
- * the node's own thread.
+ * <p>The lifecycle is construction, {@link #adopt} for a new cluster, {@link #start} and {@link #close}. Confined to
+ * the node's thread.
  */
 public final class ClusterAgent {
     private final Ports ports;
@@ -65,32 +65,32 @@ public final class ClusterAgent {
     private boolean takesPart;
     private boolean closed;
 
-    /** How a node takes part in its cluster when it starts. */
+    /** The assumptions that a node can make about its peers at start-up. */
     enum Beginning {
-        /** As a process of Redis: it greets whom it remembers, and a master waits to hear whether it was replaced. */
+        /** As in Redis: the node pings its known peers, and a master waits to learn whether it was failed over. */
         ALONE,
-        /** All others begin as well, and nobody has replaced it: it greets them and serves. */
+        /** All nodes start together and this one was not failed over: it pings its peers and serves immediately. */
         EXPECTED,
-        /** All begin, and agree in everything: there is nothing to tell. */
+        /** All nodes start together with the same view, so no initial pings are needed. */
         ACQUAINTED
     }
 
     /**
-     * What the agent sees of the world.
+     * The agent's environment.
      *
-     * @param net opens and accepts bus streams, and the client streams of {@code MIGRATE}
-     * @param disk keeps nodes.conf
+     * @param net carries bus links and the connections of {@code MIGRATE}
+     * @param disk stores {@code nodes.conf}
      */
     public record Ports(Clock clock, Timers timers, RandomSource random, Net net, Disk disk) {}
 
     /**
-     * Opens the bus and reads nodes.conf, or takes a new identity when there is none; becomes the engine's gate by
-     * slots, teaches it the commands of the cluster, and carries published messages to other nodes.
+     * Loads {@code nodes.conf} or generates a new ID, opens the bus, and registers redirects, commands and Pub/Sub
+     * forwarding with the engine.
      *
-     * @param busAddress where others reach its bus; port 0 lets the network choose
-     * @param hosts the addresses that its bus listens at, one or more
-     * @throws NodesFileException when nodes.conf is corrupt; nothing is open then
-     * @throws java.io.UncheckedIOException when the bus port is taken
+     * @param busAddress the advertised bus address; port 0 selects a free port
+     * @param hosts the addresses to bind, at least one
+     * @throws NodesFileException if {@code nodes.conf} is corrupt; nothing has been opened in that case
+     * @throws java.io.UncheckedIOException if the bus port is in use
      */
     public ClusterAgent(
             Ports ports,
@@ -139,7 +139,7 @@ public final class ClusterAgent {
         });
     }
 
-    /** The cluster's commands for a node without one: all but MIGRATE are refused. */
+    /** Returns the commands for a node without cluster mode, which rejects all of them except {@code MIGRATE}. */
     public static List<CommandGroup> commandsWithoutCluster(Net net, Engine engine) {
         return List.of(new ClusterCommands(null), MigrateCommands.standalone(net, engine));
     }
@@ -161,7 +161,7 @@ public final class ClusterAgent {
     private StreamHandler accept(Stream stream) {
         StreamLink link = links.open(null);
         link.stream(stream);
-        if (!takesPart) { // it loads its data: to others it is as if it were not there, and they come again
+        if (!takesPart) { // still loading: appear to be down, and the peer will reconnect
             link.drop();
             links.forget(link);
             return link;
@@ -170,9 +170,7 @@ public final class ClusterAgent {
         return link;
     }
 
-    /**
-     * Takes the place {@code index} of a new cluster. Called when all its nodes are there, before any {@link #start}.
-     */
+    /** Becomes member {@code index} of a new cluster. Call this after creating all nodes and before starting any. */
     public void adopt(ClusterPlan plan, int index) {
         ClusterPlan.Member own = plan.members().get(index);
         if (!own.id().equals(id())) {
@@ -183,7 +181,7 @@ public final class ClusterAgent {
         brain.save(true);
     }
 
-    /** Has been in the cluster that {@code nodesFile} tells of. Called before {@link #start}. */
+    /** Replaces the cluster state with the converged state in {@code nodesFile}. Call this before {@link #start}. */
     void remember(byte[] nodesFile) {
         beginning = Beginning.ACQUAINTED;
         brain = ClusterBrain.restored(
@@ -196,15 +194,15 @@ public final class ClusterAgent {
                 ports.clock().nowMs());
         for (KnownNode node : brain.state().nodes()) {
             if (node.isReplica()) {
-                node.offset(1); // in sync before clients come; 0 would hide it from them until its first packet
-                if (!node.isMyself()) { // which has none of its own yet, and must take a new one when it takes over
-                    node.takeEpochOfMaster(); // or nodes.conf would be written again after each one's first packet
+                node.offset(1); // a replica at offset 0 is hidden from clients until its first packet
+                if (!node.isMyself()) { // this node keeps epoch 0, so that a takeover bumps it
+                    node.takeEpochOfMaster(); // avoids rewriting nodes.conf after each replica's first packet
                 }
             }
         }
     }
 
-    /** Knows the new member that {@code line} of a nodes.conf describes, as if they had met. */
+    /** Adds the node described by a {@code nodes.conf} line, without a handshake. */
     void welcome(String line) {
         long nowMs = ports.clock().nowMs();
         KnownNode node = NodesFile.add(state(), line, nowMs);
@@ -216,7 +214,7 @@ public final class ClusterAgent {
         brain.endOfTurn(nowMs);
     }
 
-    /** Knows the member of that id no more, nor lets it in again for a minute: {@code CLUSTER FORGET}. */
+    /** Removes and blacklists a node, like {@code CLUSTER FORGET}. */
     void forget(String id) {
         KnownNode node = state().lookup(id);
         if (node != null && !node.isMyself()) {
@@ -226,7 +224,7 @@ public final class ClusterAgent {
         }
     }
 
-    /** Knows nobody and owns nothing, as a node of Redis that starts in an empty directory; its id stays. */
+    /** Discards all peers, slots and epochs but keeps the node ID, like a Redis node with an empty directory. */
     public void beAlone() {
         beginning = Beginning.ALONE;
         if (state().nodes().size() > 1
@@ -236,7 +234,7 @@ public final class ClusterAgent {
         }
     }
 
-    /** Goes on in the cluster that it remembers, whose nodes all begin again. Called before any {@link #start}. */
+    /** Prepares to restart with the saved state, together with all other nodes. Call this before {@link #start}. */
     void goOn(Beginning how) {
         beginning = how;
         if (state().myself().isMaster()) {
@@ -245,7 +243,7 @@ public final class ClusterAgent {
         brain.save(true);
     }
 
-    /** Begins to gossip: opens links, follows the master when the node is a replica, and starts the cron. */
+    /** Opens the bus links, starts replication on a replica, and starts the cron. */
     public void start() {
         takesPart = true;
         host.dropLostChannels(state());
@@ -268,14 +266,17 @@ public final class ClusterAgent {
         scheduleCron();
     }
 
-    /** Whether it serves and gossips; before, it loads its data, and its cluster is down for its clients. */
+    /** Returns true after {@link #start}. Until then the node is loading and its cluster is down for clients. */
     boolean takesPart() {
         return takesPart;
     }
 
-    /** Leaves its cluster without a word: links end, the cron stops, the bus listens on. {@link #adopt} may follow. */
+    /**
+     * Leaves the cluster without notifying peers. Links and the cron stop, but the bus keeps listening so that
+     * {@link #adopt} can follow.
+     */
     public void leave() {
-        state().newIdentity(id(), Ids.random(ports.random())); // its shard may be that of a master
+        state().newIdentity(id(), Ids.random(ports.random())); // the shard ID may be that of the former master
         if (cron != null) {
             cron.cancel();
         }
@@ -299,10 +300,7 @@ public final class ClusterAgent {
         cron = ports.timers().after(Membership.CRON_PERIOD_MS, beat);
     }
 
-    /**
-     * Gossips. What cannot be said or decided now for want of memory will be the next time: others hear it late, as
-     * over a bad link.
-     */
+    /** Runs one cron tick. Work that fails for lack of memory is retried on the next tick, like a delayed packet. */
     private void beat() {
         if (!closed) {
             scheduleCron();
@@ -321,7 +319,10 @@ public final class ClusterAgent {
         }
     }
 
-    /** A master whose data say more than its nodes.conf: slots that hold keys are its own, or are being imported. */
+    /**
+     * Claims or imports the slots for which this master has keys but is not the owner
+     * ({@code verifyClusterConfigWithData}).
+     */
     private void claimSlotsOfKeys() {
         for (int i = 1; i < engine.databases().count(); i++) {
             if (engine.database(i).size() > 0) {
@@ -351,69 +352,62 @@ public final class ClusterAgent {
         }
     }
 
-    // ---- for tests' questions and for the rooms above
+    // ---- access for tests and higher layers
 
-    /** The node's id. */
     public String id() {
         return state().myself().id();
     }
 
-    /** The id of the node's shard. */
     public String shardId() {
         return state().myself().shardId();
     }
 
-    /** The address of the bus with the port that was chosen. */
+    /** Returns the bus address with the port that was actually bound. */
     public Address busAddress() {
         return busAddress;
     }
 
-    /** What the node knows of its cluster. */
     public ClusterState state() {
         return brain.state();
     }
 
-    /** Its links to other nodes. */
     public BusLinks links() {
         return links;
     }
 
-    /** The brain. */
     public ClusterBrain brain() {
         return brain;
     }
 
-    /** Begins to meet another node, as {@code CLUSTER MEET} does. */
+    /** Starts a handshake with another node, like {@code CLUSTER MEET}. */
     public void meet(Address other, int busPort) {
         brain.membership()
                 .meet(other.host(), other.port(), busPort, ports.clock().nowMs());
     }
 
-    /** Whether it hands keys over by {@code MIGRATE}, and does nothing else meanwhile. */
+    /** Returns true while a {@code MIGRATE} is in progress. */
     public boolean handsOver() {
         return migrations.areUnderWay();
     }
 
-    /** Lets many orders of an operator be one turn: nodes.conf is written, and others are told, when it ends. */
+    /** Starts or ends a batch of commands. Saving {@code nodes.conf} and broadcasting are deferred to its end. */
     public void together(boolean isOneTurn) {
         brain.together(isOneTurn);
         brain.endOfTurn(ports.clock().nowMs());
     }
 
-    /** Tells all nodes about this one at once, which otherwise they hear with the next ping. */
+    /** Broadcasts this node's configuration now instead of with the next pings. */
     public void announce() {
         brain.membership().announce(ports.clock().nowMs());
     }
 
-    /**
-     * Whether it names every living replica to its clients; one whose offset it has not heard yet counts as loading.
-     */
+    /** Returns true if clients are shown every live replica. A replica with an unknown offset counts as loading. */
     public boolean listsReplicas() {
         return state().nodes().stream()
                 .allMatch(node -> !node.isReplica() || node.isMyself() || node.isFailed() || node.offset() > 0);
     }
 
-    /** Says that the replication offset moved on; a manual failover may wait for it. Called at the end of each turn. */
+    /** Lets a manual failover react to a new replication offset. Called at the end of each iteration. */
     public void endOfTurn() {
         if (brain.manualFailover().active()) {
             brain.onOffset(ports.clock().nowMs());

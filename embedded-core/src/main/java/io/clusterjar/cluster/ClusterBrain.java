@@ -24,9 +24,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two brains of a node, gossip and election, joined to one state machine without I/O: events and the time in
- * milliseconds come in, everything else goes through {@link ClusterPorts}. After every event the owner calls
- * {@link #endOfTurn}.
+ * Gossip and elections combined into one state machine without I/O. Events carry the current time, and all effects go
+ * through {@link ClusterPorts}. {@link #endOfTurn} must run after every event.
  */
 public final class ClusterBrain {
     private final ClusterState state;
@@ -53,7 +52,7 @@ public final class ClusterBrain {
         membership = new Membership(state, settings, new Facts(), new Actions(), trace, random.fork("gossip"));
     }
 
-    /** The brain of a node that never was in a cluster. */
+    /** Creates the state machine of a new node and saves its {@code nodes.conf}. */
     public static ClusterBrain fresh(
             ClusterSettings settings, ClusterPorts ports, ClusterTrace trace, RandomSource random, long nowMs) {
         ClusterState state = new ClusterState(
@@ -64,8 +63,9 @@ public final class ClusterBrain {
     }
 
     /**
-     * The brain of a node that finds its nodes.conf; throws {@link io.clusterjar.gossip.NodesFileException} when it is
-     * corrupt.
+     * Creates the state machine from {@code nodes.conf}.
+     *
+     * @throws io.clusterjar.gossip.NodesFileException if the file is corrupt
      */
     public static ClusterBrain restored(
             byte[] nodesFile,
@@ -79,7 +79,7 @@ public final class ClusterBrain {
         return new ClusterBrain(state, settings, ports, trace, random);
     }
 
-    /** A brain for the same node that never was in a cluster; only the id stays. */
+    /** Returns a new state machine that keeps only this node's ID. */
     ClusterBrain anew(ClusterTrace trace, long nowMs) {
         ClusterBrain next = fresh(settings, ports, trace, random, nowMs);
         next.state.newIdentity(state.myself().id(), next.state.myself().shardId());
@@ -87,24 +87,20 @@ public final class ClusterBrain {
         return next;
     }
 
-    /** What the node knows of its cluster. */
     public ClusterState state() {
         return state;
     }
 
-    /** The gossip brain. */
     public Membership membership() {
         return membership;
     }
 
-    /** The manual failover that is under way, if any. */
     public ManualFailover manualFailover() {
         return manual;
     }
 
     // ---- events
 
-    /** A tenth of a second passed. */
     public void onCron(long nowMs) {
         membership.onCron(nowMs);
         manual.onCron(nowMs);
@@ -112,41 +108,36 @@ public final class ClusterBrain {
         endOfTurn(nowMs);
     }
 
-    /** A link that this node opened is connected. */
     public void onConnected(Link link, long nowMs) {
         membership.onConnected(link, nowMs);
         endOfTurn(nowMs);
     }
 
-    /** A link ended from outside. */
     public void onClosed(Link link, long nowMs) {
         membership.onClosed(link, nowMs);
         endOfTurn(nowMs);
     }
 
-    /** A whole packet arrived; whether the link still lives. */
+    /** Handles a complete packet. Returns true if the link is still open. */
     public boolean onPacket(Link link, byte[] bytes, int offset, int length, long nowMs) {
         boolean alive = membership.onPacket(link, bytes, offset, length, nowMs);
         endOfTurn(nowMs);
         return alive && !link.closed();
     }
 
-    /**
-     * Lets what follows be one turn, however many commands it has: what they leave to be done is done when it ends, by
-     * {@code false} and {@link #endOfTurn}.
-     */
+    /** Starts or ends a batch, during which {@link #endOfTurn} does nothing. */
     public void together(boolean isOneTurn) {
         oneTurn = isOneTurn;
     }
 
-    /** Does what events and commands left to be done. */
+    /** Runs the work that events and commands have deferred, like {@code clusterBeforeSleep}. */
     public void endOfTurn(long nowMs) {
         if (oneTurn) {
             return;
         }
         try {
             carryOutAll(nowMs);
-        } catch (OutOfMemoryError e) { // what was done may be done twice
+        } catch (OutOfMemoryError e) { // the tasks are idempotent
             ports.awaitMemory();
             carryOutAll(nowMs);
         }
@@ -160,7 +151,7 @@ public final class ClusterBrain {
         try {
             carryOut(todo, nowMs);
         } catch (OutOfMemoryError e) {
-            state.todo(todo); // it is still to be done
+            state.todo(todo); // keep the tasks for the retry
             throw e;
         }
     }
@@ -186,7 +177,7 @@ public final class ClusterBrain {
         }
     }
 
-    /** The replication offset moved on; a manual failover may wait for it. */
+    /** Lets a manual failover react to a new replication offset. */
     public void onOffset(long nowMs) {
         if (manual.active() && !manual.ready()) {
             advanceElection(nowMs);
@@ -194,7 +185,9 @@ public final class ClusterBrain {
         }
     }
 
-    /** As in Redis, which does nothing of this while it is busy: who is elected then has no data, or old ones. */
+    /**
+     * Does nothing while loading or in a script, as in Redis: a replica elected then would have missing or stale data.
+     */
     private void advanceElection(long nowMs) {
         if (state.myself().isReplica() && !ports.busy()) {
             manual.check();
@@ -202,27 +195,27 @@ public final class ClusterBrain {
         }
     }
 
-    /** Writes nodes.conf. */
+    /** Writes {@code nodes.conf}. */
     public void save(boolean fsync) {
         long vote = settings.has(Flaw.FORGETS_ITS_VOTE) ? 0 : state.lastVoteEpoch();
         ports.saveNodes(NodesFile.write(state, vote), fsync);
     }
 
-    // ---- what an operator orders; the caller has checked that it may be done
+    // ---- operator commands; the caller checks their preconditions
 
-    /** Begins a manual failover of this replica. */
+    /** Starts a manual failover on this replica. */
     public void failOver(boolean force, long nowMs) {
         manual.onCommand(force, nowMs);
     }
 
-    /** Makes this replica a master without asking anybody. */
+    /** Promotes this replica without an election. */
     public void takeOver(long nowMs) {
         manual.onTakeOver();
         state.bumpEpochWithoutConsensus();
         promote(state.myself().configEpoch(), nowMs);
     }
 
-    /** Makes this node forget its cluster. */
+    /** Implements {@code CLUSTER RESET}. */
     public void reset(boolean hard, long nowMs) {
         KnownNode myself = state.myself();
         if (myself.isReplica()) {

@@ -12,7 +12,7 @@ import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.CommandTrait;
 
-/** The rows of the commands of the cluster. */
+/** Definitions of the cluster commands. */
 enum ClusterCommand implements CommandRow {
     ASKING("asking", 1, FAST, AclCategory.CONNECTION),
     READONLY("readonly", 1, FAST | LOADING | STALE, AclCategory.CONNECTION),

@@ -10,13 +10,13 @@ import io.clusterjar.command.Reply;
 import io.clusterjar.engine.EngineCall;
 import org.jspecify.annotations.Nullable;
 
-/** CLUSTER and its subcommands, READONLY, READWRITE and ASKING. */
+/** Dispatcher for {@code CLUSTER}, {@code READONLY}, {@code READWRITE} and {@code ASKING}. */
 final class ClusterCommands implements CommandGroup {
     private static final String DISABLED = "ERR This instance has cluster support disabled";
 
     private final @Nullable ClusterAgent agent;
 
-    /** The commands of {@code agent}; null on a node without a cluster, where all are refused. */
+    /** Creates the commands. If {@code agent} is null, cluster mode is off and all of them are rejected. */
     ClusterCommands(@Nullable ClusterAgent agent) {
         this.agent = agent;
     }

@@ -13,10 +13,7 @@ import io.clusterjar.replication.Replication;
 import io.clusterjar.slot.Slots;
 import java.util.function.LongConsumer;
 
-/**
- * Does what the brain of a cluster's node wants done: it opens links, keeps nodes.conf on the disk, changes the role, and
- * deletes what the node no longer serves.
- */
+/** Executes the actions of the cluster state machine against the network, disk, engine and replication. */
 final class ClusterHost implements ClusterPorts {
     private final ClusterAgent.Ports ports;
     private final Engine engine;
@@ -43,7 +40,6 @@ final class ClusterHost implements ClusterPorts {
         this.trace = trace;
     }
 
-    /** The name of the node's nodes.conf on its disk. */
     String nodesFile() {
         return engine.config().text(ConfigKey.CLUSTER_CONFIG_FILE);
     }
@@ -65,7 +61,7 @@ final class ClusterHost implements ClusterPorts {
     @Override
     public void replicate(String ip, int port) {
         if (!replicating() && engine.innerCalls().holdsBack()) {
-            return; // what a script has changed is not counted in the offset that this node would go on from
+            return; // a script's pending changes are not yet in the offset that PSYNC would continue from
         }
         Address master = new Address(ip, port);
         if (!master.equals(replication.master())) {
@@ -140,7 +136,7 @@ final class ClusterHost implements ClusterPorts {
         subscribers.dropShardChannels(slot);
     }
 
-    /** Ends the shard subscriptions of an earlier life to slots that neither this node serves now nor its master. */
+    /** Drops shard subscriptions from before a reset if neither this node nor its master now owns the slot. */
     void dropLostChannels(ClusterState state) {
         KnownNode myself = state.myself();
         for (int slot = 0; slot < Slots.COUNT && subscribers.shardChannelCount() > 0; slot++) {

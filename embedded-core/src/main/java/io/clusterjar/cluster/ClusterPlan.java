@@ -14,31 +14,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a new cluster shall look like, as {@code redis-cli --cluster create} would end: masters first with the slots
- * shared out, then replicas in turn, epochs counted from 1.
+ * The layout of a new cluster, as {@code redis-cli --cluster create} would produce it. Slots are divided among the
+ * masters, replicas are assigned round-robin, and config epochs start at 1.
  *
  * @param members all nodes, masters first
- * @param masters how many of them are masters
+ * @param masters the number of masters
  */
 public record ClusterPlan(List<Member> members, int masters) {
     /**
      * One node of the plan.
      *
-     * @param identity its id, see {@link ClusterAgent#id()}, and the address that other nodes see
-     * @param shardId its shard before it became a replica
-     * @param address where clients reach it, as other nodes see it; its port is 0 when they all use TLS
-     * @param tlsPort where clients reach it that use TLS, or 0
-     * @param busPort its bus port
-     * @param announced its other announced settings
+     * @param identity the node ID and the IP address that peers see
+     * @param shardId the node's own shard ID; a replica uses its master's instead
+     * @param address the client address that peers see; the port is 0 for a TLS-only node
+     * @param tlsPort the TLS client port, or 0
+     * @param announced the other announced settings
      */
     public record Member(
             Identity identity, String shardId, Address address, int tlsPort, int busPort, Announcement announced) {
-        /** A node of that id, without TLS. */
+        /** Creates a member without TLS. */
         public Member(String id, String shardId, Address address, int busPort) {
             this(new Identity(id, address.host()), shardId, address, 0, busPort, Announcement.NONE);
         }
 
-        /** Checks the ids. */
         public Member {
             String id = identity.id();
             if (!Ids.valid(id) || !Ids.valid(shardId)) {
@@ -47,12 +45,11 @@ public record ClusterPlan(List<Member> members, int masters) {
             }
         }
 
-        /** Its id. */
         public String id() {
             return identity.id();
         }
 
-        /** Appends its line of a nodes.conf, which slots may follow; {@code master} is null when it is one. */
+        /** Appends the {@code nodes.conf} line without slots. {@code master} is null for a master. */
         void line(StringBuilder text, boolean myself, @Nullable Member master, long epoch) {
             text.append(id()).append(' ').append(address).append('@').append(busPort);
             text.append(',').append(announced.hostname()).append(",tls-port=").append(tlsPort);
@@ -68,7 +65,6 @@ public record ClusterPlan(List<Member> members, int masters) {
         }
     }
 
-    /** Checks that every replica gets a master. */
     public ClusterPlan {
         members = List.copyOf(members);
         if (masters < 1 || masters > members.size()) {
@@ -76,17 +72,16 @@ public record ClusterPlan(List<Member> members, int masters) {
         }
     }
 
-    /** The index of the node that {@code index} replicates; -1 for masters. */
+    /** Returns the index of the node's master, or -1 for a master. */
     public int masterOf(int index) {
         return index < masters ? -1 : (index - masters) % masters;
     }
 
-    /** Whether the node at {@code index} is a master with replicas. */
     public boolean hasReplicas(int index) {
         return index < masters && index < members.size() - masters;
     }
 
-    /** Lets every node of {@code state} keep the plan's own texts of ids and addresses. */
+    /** Makes the nodes in {@code state} share this plan's ID and address strings. */
     void share(ClusterState state) {
         for (int i = 0; i < members.size(); i++) {
             KnownNode node = state.lookup(members.get(i).id());
@@ -97,7 +92,7 @@ public record ClusterPlan(List<Member> members, int masters) {
         }
     }
 
-    /** The nodes.conf of the node at {@code index}. */
+    /** Returns the {@code nodes.conf} of the node at {@code index}. */
     public byte[] nodesFile(int index) {
         List<SlotSpan> shares = Slots.shareOut(masters);
         StringBuilder text = new StringBuilder(members.size() * 200);

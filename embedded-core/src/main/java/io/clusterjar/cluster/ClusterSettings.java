@@ -2,12 +2,12 @@ package io.clusterjar.cluster;
 
 import io.clusterjar.gossip.GossipSettings;
 
-/** The parameters of the brains; they may change at any time. */
+/** The configuration of the cluster state machine. Values may change at any time. */
 public interface ClusterSettings extends GossipSettings {
     /** {@code cluster-replica-validity-factor}; 0 is no limit. */
     int validityFactor();
 
-    /** {@code tls-replication}: whether replicas use their masters' ports for TLS. */
+    /** {@code tls-replication}, which makes replicas connect to the master's TLS port. */
     default boolean tlsReplication() {
         return false;
     }

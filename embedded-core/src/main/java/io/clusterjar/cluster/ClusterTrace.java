@@ -4,14 +4,10 @@ import io.clusterjar.base.NodeLog;
 import io.clusterjar.election.ElectionTrace;
 import io.clusterjar.gossip.MembershipTrace;
 
-/** Hears what happens to a node as a member of its cluster: suspicions, roles, elections, for logs and time lines. */
+/** A listener for a node's membership and election events, used for logs and the timeline. */
 public interface ClusterTrace extends MembershipTrace, ElectionTrace, NodeLog {
-    /** Hears nothing. */
     ClusterTrace NONE = new ClusterTrace() {};
 
-    /**
-     * The node's state as a member has changed, and is in {@code nodes.conf}: a role, an epoch, a slot, a vote or a
-     * flag.
-     */
+    /** Called after {@code nodes.conf} is written, following a change of role, epoch, slot, vote or flag. */
     default void onSaved() {}
 }

@@ -22,9 +22,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster as one client is shown it: SLOTS, SHARDS, NODES, LINKS, INFO and their like. Made for one call. */
+/**
+ * The {@code CLUSTER} subcommands that report topology and statistics, with addresses as the calling client sees them.
+ * An instance handles one call.
+ */
 final class ClusterViews {
-    /** What the queue of a link takes that has nothing to send. */
+    /** The size that {@code CLUSTER LINKS} reports for an empty send queue. */
     private static final int EMPTY_QUEUE_BYTES = 48;
 
     private final ClusterAgent agent;

@@ -4,7 +4,7 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.Flaw;
 import io.clusterjar.config.ServerConfig;
 
-/** The brains' parameters as the node's configuration has them. */
+/** {@link ClusterSettings} backed by the node's configuration. */
 final class ConfigSettings implements ClusterSettings {
     private final ServerConfig config;
     private int busPort;
@@ -14,7 +14,7 @@ final class ConfigSettings implements ClusterSettings {
         this.busPort = busPort;
     }
 
-    /** The port that the bus was really opened on. */
+    /** Sets the bus port that was actually bound. */
     void busPort(int busPort) {
         this.busPort = busPort;
     }

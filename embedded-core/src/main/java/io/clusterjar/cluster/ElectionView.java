@@ -6,7 +6,7 @@ import io.clusterjar.gossip.ClusterState;
 import io.clusterjar.gossip.KnownNode;
 import io.clusterjar.gossip.NodeFlag;
 
-/** The cluster as an election must know it. */
+/** {@link ElectionFacts} backed by the cluster state. */
 final class ElectionView implements ElectionFacts {
     private final ClusterState state;
     private final ClusterSettings settings;

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** {@code MIGRATE}: reads its words and hands the work to {@link Migrations}. */
+/** Parses {@code MIGRATE} and passes the request to {@link Migrations}. */
 final class MigrateCommands implements CommandGroup {
     private static final long DEFAULT_TIMEOUT_MS = 1000;
 
@@ -37,7 +37,6 @@ final class MigrateCommands implements CommandGroup {
         return new MigrateCommands(new Migrations(net, engine.timers(), engine.clock()), engine);
     }
 
-    /** The row. */
     enum Row implements CommandRow {
         MIGRATE;
 
@@ -49,9 +48,9 @@ final class MigrateCommands implements CommandGroup {
                 new KeySpec.Custom(KeySpec.key(3, Flags.KEY), Row::findKeys),
                 new KeySpec.Custom(
                         new KeySpec.Keyword("KEYS", -2, -1, 1, 0, Flags.KEY | KeyFlag.INCOMPLETE),
-                        (finder, args, shown, used) -> {} /* the other has found all */));
+                        (finder, args, shown, used) -> {} /* the first spec finds all keys */));
 
-        /** What is done with each key; an enum cannot name a constant of its own while its rows are made. */
+        /** A holder class, because an enum cannot read its own static constants while its values are constructed. */
         private static final class Flags {
             static final int KEY = KeyFlag.RW | KeyFlag.ACCESS | KeyFlag.DELETE;
         }
@@ -61,7 +60,7 @@ final class MigrateCommands implements CommandGroup {
             return spec;
         }
 
-        /** The word after the port, or those after KEYS; both at once is an error that the command tells. */
+        /** Finds the key after the port, or the keys after {@code KEYS}. The handler rejects a request with both. */
         private static void findKeys(KeyFinder finder, Args args, KeySpec shown, boolean used) {
             for (int word = 6; word < args.count(); word++) {
                 if (args.is(word, "auth")) {

@@ -16,11 +16,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One {@code MIGRATE} on its way: what is sent to the target, and what each of the target's answers means. A key is
- * deleted here once the target has said that it has it.
+ * One {@code MIGRATE} in progress: builds the requests to the target and interprets its replies. A key is deleted
+ * locally only after the target has acknowledged it.
  */
 final class Migration {
-    /** What was ordered. */
+    /** The parsed arguments of {@code MIGRATE}. */
     record Order(
             String host,
             String port,
@@ -47,10 +47,10 @@ final class Migration {
     private static final byte[] RESTORE = Bytes.latin1("RESTORE");
     private static final byte[] RESTORE_ASKING = Bytes.latin1("RESTORE-ASKING");
 
-    /** As much as Redis reads of a line. */
+    /** The length at which Redis truncates a reply line. */
     private static final int MAX_ERROR_LENGTH = 1022;
 
-    /** As much as one array holds, with room for the words around a value. */
+    /** The maximum array size, less a margin for the other arguments of a {@code RESTORE}. */
     private static final int MAX_REQUEST_BYTES = Disk.MAX_ARRAY_BYTES - 1024;
 
     final Order order;
@@ -61,11 +61,11 @@ final class Migration {
     private final List<byte[]> moved = new ArrayList<>();
     private int preambleReplies;
     private int replies;
-    /** Whether the target did not let us in, or has no such database: what it says of keys then counts for nothing. */
+    /** True if {@code AUTH} or {@code SELECT} failed. Replies to {@code RESTORE} then do not count. */
     private boolean shutOut;
 
     private @Nullable String error;
-    /** Whether another connection may still be tried. */
+    /** True until the one permitted retry on a new connection has been used. */
     boolean mayRetry = true;
 
     Migration(Order order, Connection client, Engine engine, int source) {
@@ -76,10 +76,9 @@ final class Migration {
     }
 
     /**
-     * Writes what the target gets, values by way of {@code payload}; {@code select} when the connection is not at the
-     * right database.
+     * Writes the requests for the target. {@code select} is true if the connection must change its database.
      *
-     * @throws java.io.UncheckedIOException when that is more than {@link #MAX_REQUEST_BYTES}
+     * @throws java.io.UncheckedIOException if the requests exceed {@link #MAX_REQUEST_BYTES}
      */
     void request(RespWriter out, DumpWriter payload, boolean select, boolean cluster, long nowMs) {
         sent.clear();
@@ -128,7 +127,7 @@ final class Migration {
         }
     }
 
-    /** One of the target's answers; whether it was the last. */
+    /** Handles a reply from the target. Returns true if it was the last. */
     boolean onReply(RespValue reply) {
         boolean ofKey = replies >= preambleReplies;
         if (reply instanceof RespValue.ErrorReply refusal) {
@@ -145,7 +144,6 @@ final class Migration {
         return isComplete();
     }
 
-    /** How many answers are still to come. */
     int missing() {
         return preambleReplies + sent.size() - replies;
     }
@@ -154,7 +152,7 @@ final class Migration {
         return missing() == 0;
     }
 
-    /** Whether the target has answered nothing about keys yet. */
+    /** Returns true if neither an error nor a reply to {@code RESTORE} has arrived. */
     boolean untouched() {
         return replies <= preambleReplies && error == null;
     }
@@ -164,9 +162,9 @@ final class Migration {
     }
 
     /**
-     * Deletes what was moved and answers the client; {@code failure} is told when the target named no reason. Where
-     * writers no longer wait this node was made a replica meanwhile: the keys are its master's, and the client was sent
-     * away.
+     * Deletes the migrated keys and replies to the client, with {@code failure} if the target returned no error. If
+     * writes are no longer paused, this node has become a replica: its keys belong to the master and are not deleted,
+     * and the client has already been unblocked.
      */
     void finish(@Nullable String failure) {
         if (!order.copy && !moved.isEmpty() && engine.pauses().any(Pauses.Purpose.MIGRATE)) {

@@ -9,7 +9,7 @@ import io.clusterjar.protocol.ProtocolError;
 import io.clusterjar.protocol.RespValue;
 import io.clusterjar.protocol.RespWriter;
 
-/** A connection to the target of {@code MIGRATE}, kept for the next one. */
+/** A cached connection to a {@code MIGRATE} target. */
 final class MigrationSocket implements RespLink.Owner {
     private final Migrations owner;
     private final RespLink link;
@@ -26,7 +26,7 @@ final class MigrationSocket implements RespLink.Owner {
         this.link = new RespLink(handler -> net.connect(at, handler), this);
     }
 
-    /** Sends all that a migration has for the target; its answers are told one by one. */
+    /** Sends all requests of a migration. Each reply is passed to the owner. */
     void send(Migration migration, DumpWriter payload, boolean select, boolean cluster, long nowMs) {
         link.submit(new RespLink.Request() {
             @Override
@@ -54,7 +54,7 @@ final class MigrationSocket implements RespLink.Owner {
         link.close();
     }
 
-    /** Ends it at once: what has not left yet never will. */
+    /** Resets the connection and discards unsent data. */
     void cut() {
         link.stream().reset();
         link.close();
@@ -77,5 +77,5 @@ final class MigrationSocket implements RespLink.Owner {
     }
 
     @Override
-    public void onNonsense(ProtocolError error) {} // it has ended, which the owner knows
+    public void onNonsense(ProtocolError error) {} // the owner has already been notified of the close
 }

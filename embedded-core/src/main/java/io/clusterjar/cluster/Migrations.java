@@ -21,9 +21,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out {@code MIGRATE} without holding the node's thread: the client is parked until the target has answered,
- * and writers wait meanwhile as they would on a node that is busy with it, so that no write falls between the copy that
- * was sent and the deletion. Connections to targets are kept for ten seconds.
+ * Runs {@code MIGRATE} without blocking the node's thread. The client is blocked until the target replies. Writes are
+ * paused meanwhile, as they effectively are in Redis, so that none falls between copying a key and deleting it.
+ * Connections to targets are cached for ten seconds.
  */
 final class Migrations {
     static final int SOCKET_LIMIT = 64;
@@ -43,9 +43,9 @@ final class Migrations {
     private @Nullable MigrationSocket runningOn;
     private @Nullable Engine engine;
     private Timers.@Nullable Timer deadline;
-    /** When the target was heard last. */
+    /** The time of the last reply, or of the start of the timeout. */
     private long heardNs;
-    /** Kept as long as connections are. */
+    /** Retained while any connection is cached. */
     private @Nullable DumpWriter payload;
 
     private boolean sweeping;
@@ -62,9 +62,9 @@ final class Migrations {
         return sockets.size();
     }
 
-    /** Begins; the caller parks the client. */
+    /** Starts a migration. The caller must block the client. */
     void start(Migration.Order order, EngineCall call) {
-        if (running != null) { // writers waited for it until this node was made a replica
+        if (running != null) { // possible if becoming a replica ended the write pause
             giveUp();
         }
         Engine owner = call.engine();
@@ -73,10 +73,10 @@ final class Migrations {
                 new Migration(order, call.connection(), owner, call.db().index());
         running = migration;
         owner.pauses().begin(Pauses.Purpose.MIGRATE, Long.MAX_VALUE, Pauses.Mode.WRITE);
-        timers.after(0, () -> begin(migration)); // the client is parked when the command has returned
+        timers.after(0, () -> begin(migration)); // the client is blocked only after the command returns
     }
 
-    /** Runs {@code action} as soon as no migration is under way; now, if none is. */
+    /** Runs {@code action} now, or when the current migration ends. */
     void whenNoneRuns(Runnable action) {
         if (running == null) {
             action.run();
@@ -130,7 +130,7 @@ final class Migrations {
         writer.compress(owner.config().flag(ConfigKey.RDBCOMPRESSION));
         try {
             socket.send(migration, writer, select, owner.clusterEnabled(), clock.nowMs());
-        } catch (UncheckedIOException e) { // it is too long, and nothing has left; a Redis would not take it either
+        } catch (UncheckedIOException e) { // too large, and nothing was sent; Redis would also reject it
             drop(socket);
             finish(migration, WRITING);
             return;
@@ -142,7 +142,7 @@ final class Migrations {
         }
     }
 
-    // ---- what sockets tell
+    // ---- socket events
 
     void onOpen(MigrationSocket socket) {
         Migration migration = running;
@@ -155,7 +155,7 @@ final class Migrations {
     void onReply(MigrationSocket socket, RespValue reply) {
         Migration migration = running;
         if (migration == null || runningOn != socket) {
-            drop(socket); // an answer to nothing: the connection cannot be trusted
+            drop(socket); // an unsolicited reply: the connection is out of sync
             return;
         }
         heardNs = clock.monotonicNs();
@@ -171,7 +171,7 @@ final class Migrations {
         if (migration == null || runningOn != socket) {
             return;
         }
-        if (!socket.opened) { // a refusal shows only when Redis begins to write
+        if (!socket.opened) { // Redis notices a refused connection only when it writes
             finish(migration, cause == CloseCause.TIMED_OUT ? NO_CONNECTION : WRITING);
         } else if (migration.mayRetry && migration.untouched()) {
             migration.mayRetry = false;
@@ -195,7 +195,7 @@ final class Migrations {
         finish(migration, failure);
     }
 
-    // ---- ends
+    // ---- completion and timeouts
 
     private void finish(Migration migration, @Nullable String failure) {
         disarm();
@@ -211,7 +211,7 @@ final class Migrations {
         next.forEach(Runnable::run);
     }
 
-    /** What was sent may still arrive at the target. */
+    /** Abandons the migration. Data already sent may still reach the target. */
     private void giveUp() {
         if (runningOn != null) {
             drop(runningOn);
@@ -221,14 +221,16 @@ final class Migrations {
         runningOn = null;
     }
 
-    /** The time-out begins anew, as it does with each answer. */
+    /** Restarts the timeout. */
     private void arm(Migration migration) {
         disarm();
         heardNs = clock.monotonicNs();
         deadline = timers.after(migration.order.timeoutMs(), () -> lookAtDeadline(migration));
     }
 
-    /** Answers come by the hundred: they leave the timer as it is. */
+    /**
+     * Checks the timeout. Replies arrive in bulk, so they update {@code lastReplyNs} instead of resetting the timer.
+     */
     private void lookAtDeadline(Migration migration) {
         long heardMs = (clock.monotonicNs() - heardNs) / NANOS_PER_MILLI;
         long leftMs = migration.order.timeoutMs() - heardMs;
@@ -275,7 +277,7 @@ final class Migrations {
         }
     }
 
-    /** The node begins anew: who waits for a target is told so, and no more leaves for one. */
+    /** Resets all connections and fails the current migration, when the node is reset. */
     void leave() {
         waiting.clear();
         sockets.values().forEach(MigrationSocket::cut);

@@ -15,7 +15,7 @@ import io.clusterjar.net.Address;
 import io.clusterjar.protocol.Args;
 import java.io.UncheckedIOException;
 
-/** What operators order about nodes: MEET, FORGET, REPLICATE, FAILOVER, RESET and epochs. Made for one call. */
+/** The {@code CLUSTER} subcommands that change nodes, roles and epochs. An instance handles one call. */
 final class NodeOrders {
     private final ClusterAgent agent;
     private final ClusterState state;

@@ -11,23 +11,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Nodes that have been a cluster and all begin again at once, each with its own nodes.conf, perhaps at other addresses.
+ * A simultaneous restart of all nodes of a cluster, each with its own {@code nodes.conf} and possibly a new address.
  *
- * <p>Each goes on with what it remembers: roles, slots, epochs, votes. What one of them slept through it hears from the
- * others, as in Redis; only what all can see to be out of date is put right before: where they are, and that none of
- * them has failed. So nobody waits for a node time-out.
+ * <p>Each node keeps its saved roles, slots, epochs and votes, and learns of missed changes by gossip, as in Redis.
+ * Only addresses and failure flags are corrected beforehand, so that no node waits for a node timeout.
  */
 public final class Reunion {
     private final List<ClusterAgent> agents;
     private final Map<String, ClusterPlan.Member> byId = new LinkedHashMap<>();
-    /** Who is now where somebody was before, whose id may have been another. */
+    /** The current members by their saved bus address, which peers may associate with an older node ID. */
     private final Map<Address, ClusterPlan.Member> byFormerAddress = new LinkedHashMap<>();
 
     /**
-     * Nodes that have not started yet.
+     * Prepares the restart of nodes that have not started yet.
      *
-     * @param agents their parts in the cluster
-     * @param members where each of them is now, in the same order
+     * @param members the current address of each agent, in the same order
      */
     public Reunion(List<ClusterAgent> agents, List<ClusterPlan.Member> members) {
         this.agents = List.copyOf(agents);
@@ -37,12 +35,12 @@ public final class Reunion {
         }
     }
 
-    /** Of its bus, which every node has. */
+    /** Returns the bus address, because a node may lack either client port. */
     private static Address addressOf(KnownNode node) {
         return new Address(node.ip(), node.busPort());
     }
 
-    /** How many nodes the one knows that knows most, itself included; 0 when none of them has ever had a cluster. */
+    /** Returns the size of the largest saved node table, or 0 if no node has ever been in a cluster. */
     public int remembered() {
         int most = 0;
         for (ClusterAgent agent : agents) {
@@ -55,9 +53,9 @@ public final class Reunion {
     }
 
     /**
-     * Lets them go on, as soon as they start.
+     * Corrects the saved state and selects each node's start mode.
      *
-     * @return whether they are a whole cluster: each knows all others, and one of them owns each slot
+     * @return true if the cluster is complete: every node knows all others, and every slot has an owner
      */
     public boolean begin() {
         int[] owners = owners();
@@ -69,14 +67,14 @@ public final class Reunion {
             if (agreed) {
                 agent.goOn(ClusterAgent.Beginning.ACQUAINTED);
             } else {
-                // One that was replaced meanwhile must not serve before it has heard of it.
+                // A master that was failed over must learn of it before it serves.
                 agent.goOn(isReplaced(i, owners) ? ClusterAgent.Beginning.ALONE : ClusterAgent.Beginning.EXPECTED);
             }
         }
         return whole;
     }
 
-    /** Which agent has the newest claim to each slot, -1 for none. */
+    /** Returns, for each slot, the index of the agent that claims it with the greatest epoch, or -1. */
     private int[] owners() {
         int[] owners = new int[Slots.COUNT];
         Arrays.fill(owners, -1);
@@ -108,7 +106,7 @@ public final class Reunion {
                 .allMatch(id -> agent.state().lookup(id) != null));
     }
 
-    /** Whether all see the same masters with the same slots and replicas. */
+    /** Returns true if all nodes agree on the masters, their slots and their replicas. */
     private boolean allAgree() {
         return agents.stream()
                         .mapToLong(agent -> digest(agent.state()))
@@ -123,7 +121,7 @@ public final class Reunion {
             KnownNode master = node.master();
             long one = node.id().hashCode() * 31L
                     + (master == null ? 0 : master.id().hashCode());
-            digest += (one * 31 + 1) * (node.slots().hashCode() * 31L + 1); // whatever the order of nodes
+            digest += (one * 31 + 1) * (node.slots().hashCode() * 31L + 1); // a sum is independent of node order
         }
         return digest;
     }

@@ -9,12 +9,12 @@ import io.clusterjar.net.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where one client finds a node. A client that stands behind a view of its own is told the view's addresses.
+ * A node's address as reported to one client, translated if the client connects through its own network endpoint.
  *
- * @param ip the address as the client sees it; empty when the node does not know its own yet
- * @param port the client port as the client sees it: the one for TLS when it came by TLS itself
- * @param hostname the announced host name, or empty
- * @param preference what {@code cluster-preferred-endpoint-type} asks for
+ * @param ip the IP address, or empty if the node does not know its own yet
+ * @param port the client port; the TLS port for a TLS client
+ * @param hostname the announced hostname, or empty
+ * @param preference the value of {@code cluster-preferred-endpoint-type}
  */
 record ShownAddress(String ip, int port, String hostname, Preference preference) {
     /** The values of {@code cluster-preferred-endpoint-type}, in the order of the configuration. */
@@ -34,7 +34,7 @@ record ShownAddress(String ip, int port, String hostname, Preference preference)
         return new ShownAddress(address.host(), address.port(), node.hostname(), preference);
     }
 
-    /** A port of {@code node} as {@code client} sees it; 0 when there is none. */
+    /** Returns a port of {@code node} as {@code client} sees it, or 0. */
     static int port(KnownNode node, boolean tls, Connection client) {
         int port = node.port(tls);
         return port == 0 ? 0 : translated(node, port, client.stream()).port();
@@ -45,7 +45,7 @@ record ShownAddress(String ip, int port, String hostname, Preference preference)
         return stream == null || node.ip().isEmpty() ? real : stream.translate(real);
     }
 
-    /** As redirects name it. */
+    /** Returns the endpoint used in redirects. */
     String preferredText() {
         return switch (preference) {
             case IP -> ip;
@@ -54,7 +54,7 @@ record ShownAddress(String ip, int port, String hostname, Preference preference)
         };
     }
 
-    /** As {@code CLUSTER SLOTS} names it: null when the client shall use the address that it came by. */
+    /** Returns the endpoint used in {@code CLUSTER SLOTS}. Null means that the client should reuse its current host. */
     @Nullable
     String preferredOrNull() {
         return preference == Preference.UNKNOWN ? null : preferredText();

@@ -23,8 +23,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether this node serves a request's keys, in Redis' order of reasons, and names the node that does when it
- * does not.
+ * Checks that this node serves a request's keys, and otherwise returns a redirect or error. The checks follow the order
+ * of Redis' {@code getNodeByQuery}.
  */
 final class SlotGate implements Redirects {
     private static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
@@ -39,7 +39,7 @@ final class SlotGate implements Redirects {
     private final ServerConfig config;
     private final KeyFinder keys = new KeyFinder();
 
-    // what the walk over the keys of one request found; valid during one check
+    // results of scanning one request's keys; valid during one check
     private int slot;
     private @Nullable KnownNode owner;
     private boolean migrating;
@@ -81,7 +81,7 @@ final class SlotGate implements Redirects {
             error = walk(command, request.args(), shardMessages);
         }
         if (firstKeyBuffer != Bytes.EMPTY) {
-            firstKeyBuffer = Bytes.EMPTY; // it may be long
+            firstKeyBuffer = Bytes.EMPTY; // do not retain a large buffer
         }
         if (error == null && slot != NO_SLOT) {
             error = decide(request, shardMessages);
@@ -194,7 +194,8 @@ final class SlotGate implements Redirects {
         if (!config.flag(ConfigKey.CLUSTER_ALLOW_READS_WHEN_DOWN)) {
             return DOWN;
         }
-        boolean exec = request.command().trait() == CommandTrait.EXEC; // what it runs was judged when it was queued
+        // the commands were checked when they were queued
+        boolean exec = request.command().trait() == CommandTrait.EXEC;
         return !exec && request.hasAny(CommandFlag.WRITE) ? DOWN_READ_ONLY : null;
     }
 

@@ -16,7 +16,7 @@ import io.clusterjar.slot.Slots;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What operators order about slots: ADDSLOTS, DELSLOTS, SETSLOT and their like. Made for one call. */
+/** The {@code CLUSTER} subcommands that assign and query slots. An instance handles one call. */
 final class SlotOrders {
     private static final String INVALID = "ERR Invalid or out of range slot";
     private static final String INVALID_SETSLOT =
@@ -63,7 +63,7 @@ final class SlotOrders {
         throw new CommandError(INVALID);
     }
 
-    /** Slots that are named one by one: Redis reads all before it looks at them. */
+    /** Parses a list of slots. Like Redis, it parses all arguments before it checks ownership. */
     private SlotSet single(boolean delete) {
         int[] slots = new int[args.count() - 2];
         for (int i = 0; i < slots.length; i++) {
@@ -76,7 +76,7 @@ final class SlotOrders {
         return chosen;
     }
 
-    /** Slots that are named by the first and the last of each range: Redis looks at each range as it reads it. */
+    /** Parses slot ranges. Like Redis, it checks the ownership of each range before it parses the next. */
     private SlotSet ranges(String name, boolean delete) {
         if (args.count() % 2 == 1) {
             throw new CommandError("ERR wrong number of arguments for 'cluster|" + name + "' command");

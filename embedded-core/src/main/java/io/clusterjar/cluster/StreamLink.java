@@ -12,14 +12,14 @@ import io.clusterjar.time.Clock;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A bus link over a stream. */
+/** A bus link implemented on a network stream. */
 final class StreamLink extends Link implements StreamHandler {
     private final ClusterAgent agent;
     private final Clock clock;
     private final BusFramer framer = new BusFramer();
     private @Nullable Stream stream;
 
-    /** A link to {@code node}, or from a node that is not known yet when that is null. */
+    /** Creates an outbound link to {@code node}, or an inbound link if it is null. */
     StreamLink(ClusterAgent agent, Clock clock, @Nullable KnownNode node) {
         super(node, clock.nowMs());
         this.agent = agent;
@@ -75,7 +75,7 @@ final class StreamLink extends Link implements StreamHandler {
         }
     }
 
-    /** What the other node said, or was to hear, the next packets say again, over another link. */
+    /** Closes the link. Later packets on a new link repeat the lost information. */
     private void starved(OutOfMemoryError error) {
         agent.host().awaitMemory();
         drop();
@@ -104,7 +104,7 @@ final class StreamLink extends Link implements StreamHandler {
             } else {
                 ended();
             }
-        } catch (OutOfMemoryError e) { // nobody says it again
+        } catch (OutOfMemoryError e) { // retry, because the close event is not repeated
             agent.host().awaitMemory();
             ended();
         }
@@ -132,7 +132,7 @@ final class StreamLink extends Link implements StreamHandler {
         }
     }
 
-    /** Closes the stream without telling the brain: the node goes down. */
+    /** Resets the stream without notifying the state machine. */
     void drop() {
         if (stream != null) {
             stream.reset();

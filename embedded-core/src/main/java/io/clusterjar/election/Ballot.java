@@ -1,20 +1,19 @@
 package io.clusterjar.election;
 
-/** How a master answers a request for its vote. */
+/** A master's decision on a vote request. */
 public enum Ballot {
-    /** The candidate gets the vote. */
     GRANTED,
     /** Only masters that own slots vote. */
     NOT_A_VOTER,
-    /** The request is of an older epoch. */
+    /** The request's epoch is older than the voter's. */
     STALE_EPOCH,
-    /** There is one vote in an epoch. */
+    /** The voter has already voted in this epoch. */
     ALREADY_VOTED,
-    /** The candidate is no replica of a known master. */
+    /** The candidate is not a replica of a known master. */
     NO_CANDIDATE,
-    /** The candidate's master is not failed. */
+    /** The candidate's master is not marked as FAIL. */
     MASTER_UP,
-    /** Another replica of the same master got a vote a short time ago. */
+    /** The voter voted for a replica of the same master within twice the node timeout. */
     TOO_SOON,
     /** The candidate claims a slot whose owner has a greater epoch. */
     STALE_SLOTS

@@ -4,9 +4,9 @@ import io.clusterjar.config.Flaw;
 import io.clusterjar.time.RandomSource;
 
 /**
- * The replica's side of an election. When its master failed it waits a little: long enough for the failure to be known
- * everywhere, a random time so that siblings do not ask at once, and a second for each sibling that has more data. Then
- * it asks for votes once, in an epoch of its own.
+ * The replica's side of an election ({@code clusterHandleSlaveFailover}). After its master fails, the replica waits a
+ * fixed time for the FAIL to propagate, a random time to desynchronise siblings, and one second per sibling with more
+ * data. It then requests votes once, in a new epoch.
  */
 public final class Candidate {
     private static final long FIXED_DELAY_MS = 500;
@@ -27,7 +27,6 @@ public final class Candidate {
     private int votes;
     private String barred = "";
 
-    /** A replica that does not stand for election. */
     public Candidate(
             ElectionFacts facts,
             ElectionActions actions,
@@ -41,7 +40,7 @@ public final class Candidate {
         this.random = random;
     }
 
-    /** A master that owns slots voted; {@code voterEpoch} is the highest epoch it saw. */
+    /** Counts a vote from a master that owns slots, unless the voter's current epoch predates the election. */
     public void onVote(String voter, long voterEpoch) {
         if (voterEpoch >= epoch) {
             votes++;
@@ -50,9 +49,7 @@ public final class Candidate {
         }
     }
 
-    /**
-     * Takes the next step of the election, if there is one. Called ten times a second and whenever something changed.
-     */
+    /** Advances the election if possible. Called on every cron tick and after relevant events. */
     public void advance(long nowMs) {
         boolean byHand = manual.ready();
         if (!eligible(byHand)) {
@@ -121,7 +118,7 @@ public final class Candidate {
         actions.announceToSiblings(nowMs);
     }
 
-    /** Waits longer when siblings turn out to have more data than they seemed to. */
+    /** Extends the delay if this replica's rank has worsened since the election was scheduled. */
     private void fallBack() {
         int now = facts.rank();
         if (now > rank) {
@@ -139,10 +136,7 @@ public final class Candidate {
         actions.requestVotes(byHand);
     }
 
-    /**
-     * Votes count once: a winner that is a replica again a moment later would else win with them in place of its next
-     * master.
-     */
+    /** Discards the votes. A winner that is demoted immediately could otherwise reuse them against its new master. */
     private void forget() {
         startMs = NEVER;
         asked = false;

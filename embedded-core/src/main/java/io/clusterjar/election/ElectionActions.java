@@ -1,34 +1,32 @@
 package io.clusterjar.election;
 
-/** What an election does to the node and its cluster. */
+/** The actions that an election performs on the node and its cluster. */
 public interface ElectionActions {
-    /** Raises the current epoch by one and returns it. */
+    /** Increments the current epoch and returns it. */
     long nextEpoch();
 
-    /** Remembers the epoch of this node's vote, to be saved by {@link #saveConfig}. */
+    /** Sets the epoch of the last vote, which {@link #saveConfig} persists. */
     void lastVoteEpoch(long epoch);
 
-    /** Writes what must not be forgotten, with fsync, before this returns. */
+    /** Writes and fsyncs {@code nodes.conf} before returning. */
     void saveConfig();
 
-    /** Asks all nodes for their vote; {@code force} asks for it although the master is not failed. */
+    /** Requests votes from all nodes; with {@code force}, even if the master is not marked as FAIL. */
     void requestVotes(boolean force);
 
-    /** Tells the siblings this node's offset. */
+    /** Sends this node's offset to the other replicas of its master. */
     void announceToSiblings(long nowMs);
 
-    /** Makes this node a master that owns its master's slots with {@code epoch}. */
+    /** Makes this replica the master of its master's slots, with config epoch {@code epoch}. */
     void promote(long epoch, long nowMs);
 
-    /** A replica's master: asks it to pause. */
+    /** Asks this replica's master to pause for a manual failover. */
     void requestPause();
 
-    /** On a master: holds back writers. */
     void pauseWriters(long untilMs);
 
-    /** On a master: lets writers go on. */
     void resumeWriters();
 
-    /** Asks for a call at the end of the turn. */
+    /** Schedules {@link Candidate#advance} for the end of the current event. */
     void lookAgain();
 }

@@ -2,42 +2,35 @@ package io.clusterjar.election;
 
 import io.clusterjar.config.Flaw;
 
-/** What an election must know of the node and its cluster. */
+/** The state and configuration that an election reads. */
 public interface ElectionFacts {
-    /** Whether this node is a master. */
     boolean isMaster();
 
-    /** Whether this node owns slots. */
     boolean ownsSlots();
 
-    /** Whether this node is a replica whose master is known. */
+    /** Returns true if this node is a replica of a known master. */
     boolean hasMaster();
 
-    /** Whether the master is failed. */
     boolean masterFailed();
 
-    /** Whether the master owns slots. */
     boolean masterOwnsSlots();
 
-    /** A majority of the masters that own slots. */
+    /** Returns the size of a majority of the masters that own slots. */
     int quorum();
 
-    /** Siblings that may stand for election and have a greater offset. */
+    /** Returns the number of siblings that may fail over and have a greater offset. */
     int rank();
 
-    /** This node's replication offset in bytes. */
     long offset();
 
-    /** For how long this node has not heard its master, in milliseconds. */
+    /** Returns the time since the last interaction with the master. */
     long dataAgeMs();
 
-    /** The highest epoch seen. */
     long currentEpoch();
 
-    /** The epoch of this node's last vote. */
     long lastVoteEpoch();
 
-    /** The epoch of the slot's owner; -1 when nobody claims the slot. */
+    /** Returns the config epoch of the slot's owner, or -1 if the slot is unclaimed. */
     long epochOfSlot(int slot);
 
     /** {@code cluster-node-timeout} in milliseconds. */
@@ -52,7 +45,7 @@ public interface ElectionFacts {
     /** {@code cluster-replica-no-failover}. */
     boolean noFailover();
 
-    /** Whether a test planted this mistake. */
+    /** Returns true if a test has injected this bug. */
     default boolean has(Flaw flaw) {
         return false;
     }

@@ -1,31 +1,25 @@
 package io.clusterjar.election;
 
-/** Hears how elections go. */
+/** A listener for election events. */
 public interface ElectionTrace {
-    /** This replica will stand for election in {@code delayMs}. */
     default void onElectionScheduled(long delayMs, int rank, long offset) {}
 
-    /** This replica asks for votes. */
     default void onElectionStarted(long epoch, int rank, long offset) {}
 
-    /** A vote came. */
     default void onVoteReceived(String voter, long epoch, int votes) {}
 
-    /** This replica is a master now. */
     default void onElected(long epoch, int votes) {}
 
-    /** This replica is about to be a master without having asked anybody. */
+    /** Called just before this replica promotes itself without an election. */
     default void onTakenOver() {}
 
-    /** This replica may not stand for election, or its election came to nothing; told once per reason. */
+    /** Called once per reason when this replica cannot start an election, or the election expires. */
     default void onElectionBarred(String reason) {}
 
-    /** This master voted. */
     default void onVoteGranted(String candidate, long epoch) {}
 
-    /** This master did not vote. */
     default void onVoteRefused(String candidate, long epoch, Ballot refused) {}
 
-    /** A manual failover went a step on, or ended. */
+    /** Called at each step of a manual failover, including its end. */
     default void onManualFailover(String step) {}
 }

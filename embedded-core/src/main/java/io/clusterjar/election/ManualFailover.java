@@ -3,11 +3,10 @@ package io.clusterjar.election;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failover that an operator asks for. The replica asks its master to pause; the paused master says its offset; when
- * the replica has all of it, it stands for election, and no write is lost.
+ * The state of a {@code CLUSTER FAILOVER} on either side. The replica asks its master to pause writes, the master
+ * reports its offset, and the replica starts an election when it has reached that offset. No write is lost.
  */
 public final class ManualFailover {
-    /** How long it may take. */
     public static final long TIMEOUT_MS = 5000;
 
     private static final int PAUSE_FACTOR = 2;
@@ -21,29 +20,28 @@ public final class ManualFailover {
     private long masterOffset = UNKNOWN;
     private boolean ready;
 
-    /** No failover is under way. */
     public ManualFailover(ElectionFacts facts, ElectionActions actions, ElectionTrace trace) {
         this.facts = facts;
         this.actions = actions;
         this.trace = trace;
     }
 
-    /** Whether one is under way here, as master or as replica. */
+    /** Returns true if a manual failover is in progress, as master or replica. */
     public boolean active() {
         return endMs != 0;
     }
 
-    /** On a replica: whether it may stand for election now. */
+    /** Returns true if this replica may start the election. */
     public boolean ready() {
         return endMs != 0 && ready;
     }
 
-    /** On a master: the replica that asked. */
+    /** Returns the ID of the replica that asked this master to pause, or null. */
     public @Nullable String replica() {
         return replica;
     }
 
-    /** On a replica: an operator asked for it; {@code force} does not ask the master. */
+    /** Starts a failover on a replica. With {@code force}, the master is not contacted. */
     public void onCommand(boolean force, long nowMs) {
         reset();
         endMs = nowMs + TIMEOUT_MS;
@@ -56,13 +54,13 @@ public final class ManualFailover {
         }
     }
 
-    /** On a replica: an operator makes it a master now, whatever was under way. */
+    /** Handles {@code CLUSTER FAILOVER TAKEOVER}, which cancels any failover in progress. */
     public void onTakeOver() {
         reset();
         trace.onTakenOver();
     }
 
-    /** On a master: its replica asks it to pause. */
+    /** Handles a replica's request that this master pause. */
     public void onRequest(String from, long nowMs) {
         reset();
         endMs = nowMs + TIMEOUT_MS;
@@ -71,7 +69,7 @@ public final class ManualFailover {
         trace.onManualFailover("paused for " + from);
     }
 
-    /** On a replica: the paused master says its offset. */
+    /** Records the offset that the paused master reported to this replica. */
     public void onMasterOffset(long offset) {
         if (endMs != 0 && masterOffset == UNKNOWN && !ready) {
             masterOffset = offset;
@@ -80,7 +78,7 @@ public final class ManualFailover {
         }
     }
 
-    /** On a replica: sees whether all of the master's stream was processed. */
+    /** Marks this replica as ready if it has reached the master's offset. */
     public void check() {
         if (endMs == 0 || ready || masterOffset == UNKNOWN) {
             return;
@@ -92,7 +90,7 @@ public final class ManualFailover {
         }
     }
 
-    /** Ends it when its time is over. */
+    /** Aborts the failover if it has timed out. */
     public void onCron(long nowMs) {
         if (endMs != 0 && endMs < nowMs) {
             trace.onManualFailover("timed out");
@@ -100,7 +98,7 @@ public final class ManualFailover {
         }
     }
 
-    /** Ends it, whatever became of it. */
+    /** Clears the state and resumes writes on a paused master. */
     public void reset() {
         if (replica != null) {
             actions.resumeWriters();

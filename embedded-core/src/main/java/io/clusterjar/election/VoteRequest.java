@@ -3,16 +3,14 @@ package io.clusterjar.election;
 import java.util.function.IntPredicate;
 
 /**
- * A replica's request, with what the voter knows of its master.
+ * A replica's vote request, combined with the voter's view of that replica's master.
  *
- * @param candidate the replica's id
- * @param replica whether the voter knows it as a replica of a known master
- * @param masterFailed whether that master is failed
- * @param masterVotedMs when the voter last voted for one of that master's replicas
+ * @param replica true if the voter knows the candidate as a replica of a known master
+ * @param masterVotedMs the time of the voter's last vote for a replica of that master
  * @param currentEpoch the epoch of the election
- * @param configEpoch the epoch of the slots that the replica claims
- * @param claims which slots it claims
- * @param force whether a failed master is not asked for
+ * @param configEpoch the config epoch of the claimed slots
+ * @param claims tests whether the candidate claims a slot
+ * @param force true if the master need not be marked as FAIL
  */
 public record VoteRequest(
         String candidate,

@@ -3,20 +3,22 @@ package io.clusterjar.election;
 import io.clusterjar.config.Flaw;
 import io.clusterjar.slot.Slots;
 
-/** The voting side of a master: one vote an epoch, given only when it is safe, and written down before it leaves. */
+/**
+ * The master's side of an election ({@code clusterSendFailoverAuthIfNeeded}). It grants at most one vote per epoch and
+ * persists the vote before it is sent.
+ */
 public final class Voter {
     private final ElectionFacts facts;
     private final ElectionActions actions;
     private final ElectionTrace trace;
 
-    /** A voter. */
     public Voter(ElectionFacts facts, ElectionActions actions, ElectionTrace trace) {
         this.facts = facts;
         this.actions = actions;
         this.trace = trace;
     }
 
-    /** Decides on a request; a granted vote is saved when this returns, and the caller sends it. */
+    /** Decides on a request. A granted vote is persisted on return, and the caller sends it. */
     public Ballot onRequest(VoteRequest request, long nowMs) {
         Ballot ballot = judge(request, nowMs);
         if (ballot == Ballot.GRANTED) {

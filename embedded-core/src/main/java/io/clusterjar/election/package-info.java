@@ -1,7 +1,8 @@
 /**
- * How a replica replaces its failed master: candidates, voters, and the failover that an operator asks for. Pure: what
- * it knows of the cluster comes from {@link io.clusterjar.election.ElectionFacts}, what it does to it goes through
- * {@link io.clusterjar.election.ElectionActions}.
+ * Failover elections. {@link io.clusterjar.election.Candidate} is the replica's side,
+ * {@link io.clusterjar.election.Voter} the master's, and {@link io.clusterjar.election.ManualFailover} implements
+ * {@code CLUSTER FAILOVER}. They read the cluster through {@link io.clusterjar.election.ElectionFacts} and act through
+ * {@link io.clusterjar.election.ElectionActions}. The package does no I/O and must not depend on gossip.
  */
 @NullMarked
 package io.clusterjar.election;

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * When each node must be looked at again at the latest. Ten times a second a node goes through all others, of which in
- * a large cluster hardly one needs anything: here that costs a glance at a row of numbers.
+ * The time at which the cluster cron must next check each node. The cron runs ten times a second, and in a large
+ * cluster few nodes need work, so scanning an array of deadlines is much cheaper than visiting every node.
  */
 final class Attention {
     private static final long NEVER = Long.MAX_VALUE;
@@ -16,16 +16,14 @@ final class Attention {
     private long nodeTimeoutMs;
     private long roundMs;
 
-    /**
-     * {@code node} is to be looked at in the next round: something happened to it that needs it earlier than was said.
-     */
+    /** Schedules {@code node} for the next cron run, ahead of its deadline. */
     void look(Contact node) {
         if (node.place() < nodes.size() && nodes.get(node.place()) == node) {
             dueMs[node.place()] = NOW;
         }
     }
 
-    /** A round over {@code present} begins. When nodes came or went, or clocks were turned back, it is over all. */
+    /** Starts a cron run. All nodes are due if the node list or the timeout has changed, or the clock went back. */
     void begin(List<KnownNode> present, long timeoutMs, long nowMs, boolean overAll) {
         if (present != nodes || timeoutMs != nodeTimeoutMs || nowMs < roundMs || overAll) {
             nodeTimeoutMs = timeoutMs;
@@ -47,9 +45,7 @@ final class Attention {
         }
     }
 
-    /**
-     * The place of the first node from {@code place} on that is to be looked at in this round; -1 when there is none.
-     */
+    /** Returns the index of the first due node at or after {@code index}, or -1. */
     int next(int place) {
         for (int i = place; i < dueMs.length; i++) {
             if (dueMs[i] <= roundMs) {
@@ -59,12 +55,11 @@ final class Attention {
         return -1;
     }
 
-    /** The node at a place. */
     KnownNode node(int place) {
         return nodes.get(place);
     }
 
-    /** Says of the node at a place, just looked at, when nothing but the time can want that it is looked at again. */
+    /** Computes the next deadline of a node that has just been checked. */
     void settle(int place) {
         KnownNode node = nodes.get(place);
         if (node.isMyself()) {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bus packets as bytes, as Redis 7 lays them out.
+ * Encoder and decoder for cluster bus packets, in the layout of Redis 7 ({@code clusterMsg}).
  *
  * <pre>
  *    0 "RCmb"        4 length u32      8 version u16   10 port u16    12 type u16     14 count u16
@@ -15,16 +15,13 @@ import org.jspecify.annotations.Nullable;
  * 2246 tlsPort  2248 busPort      2250 flags      2252 state u8   2253 messageFlags[3]   2256 payload
  * </pre>
  *
- * <p>Where nodes talk by TLS, port and tlsPort change places, here and in gossip.
+ * <p>With {@code tls-cluster}, port and tlsPort are swapped, in the header and in gossip entries.
  */
 public final class BusCodec {
-    /** Length of the header, and so of the shortest packet. */
+    /** Length of the header, which is also the minimum packet length. */
     public static final int HEADER_BYTES = 2256;
-    /** Length of an entry of gossip. */
     static final int GOSSIP_BYTES = 104;
-    /** Length of an id. */
     static final int ID_BYTES = 40;
-    /** Length of an address. */
     static final int IP_BYTES = 46;
 
     private static final int VERSION = 1;
@@ -36,17 +33,13 @@ public final class BusCodec {
 
     private BusCodec() {}
 
-    /** The bytes of {@code packet}. */
     public static byte[] encode(BusPacket packet) {
         byte[] out = new byte[lengthBytes(packet)];
         write(packet, out, out.length);
         return out;
     }
 
-    /**
-     * Writes {@code packet}, which takes {@code lengthBytes}, to the beginning of {@code out}, whatever was there
-     * before.
-     */
+    /** Overwrites the first {@code lengthBytes} of {@code out} with the encoded packet. */
     static void write(BusPacket packet, byte[] out, int lengthBytes) {
         Arrays.fill(out, 0, lengthBytes, (byte) 0);
         out[0] = 'R';
@@ -90,7 +83,6 @@ public final class BusCodec {
         }
     }
 
-    /** How many bytes {@code packet} takes. */
     static int lengthBytes(BusPacket packet) {
         return HEADER_BYTES
                 + switch (packet.type) {
@@ -173,27 +165,26 @@ public final class BusCodec {
         return at + EXT_HEADER_BYTES;
     }
 
-    /** The type's number of a whole packet, whether it is known or not. */
+    /** Returns the type number of a complete packet, even if the type is unknown. */
     public static int typeOf(byte[] in, int offset) {
         return getShort(in, offset + 12);
     }
 
     /**
-     * Reads a whole packet.
+     * Decodes a complete packet.
      *
-     * @return null when its version is another, its type is not known, or its length is not what its content says: such
-     *     a packet is ignored
+     * @return null if the version or type is unknown or the length does not match the content; such packets are ignored
      */
     public static @Nullable BusPacket decode(byte[] in, int offset, int length) {
         return decode(in, offset, length, false, false, null);
     }
 
     /**
-     * As {@link #decode}, but leaves gossip where it is: the packet says where, and is of use only as long as the bytes
-     * are.
+     * Decodes a packet except for its gossip entries, of which it records only the position. The packet is valid only
+     * while the input bytes are unchanged.
      *
-     * @param tls whether nodes talk by TLS
-     * @param from who likely sent it: texts that say of it what is known are not made anew
+     * @param tls the value of {@code tls-cluster}
+     * @param from the probable sender, whose strings are reused if they match
      */
     static @Nullable BusPacket decodeInPlace(byte[] in, int offset, int length, boolean tls, @Nullable KnownNode from) {
         return decode(in, offset, length, tls, true, from);
@@ -311,7 +302,7 @@ public final class BusCodec {
         return at == end;
     }
 
-    /** Writes what of an entry of gossip seldom changes. */
+    /** Writes the ID and IP address fields of a gossip entry. */
     static void putIdentity(byte[] entry, String id, String ip) {
         putText(entry, 0, id, ID_BYTES);
         putText(entry, 48, ip, IP_BYTES - 1);
@@ -327,7 +318,7 @@ public final class BusCodec {
         putShort(out, at + 100, node.port(!tls));
     }
 
-    /** The entry of gossip at {@code at}; {@code tls} says whether nodes talk by TLS. */
+    /** Decodes one gossip entry. {@code tls} is the value of {@code tls-cluster}. */
     static GossipEntry gossipAt(byte[] in, int at, boolean tls) {
         return new GossipEntry(
                 getText(in, at, ID_BYTES),
@@ -340,12 +331,11 @@ public final class BusCodec {
                 getShort(in, at + (tls ? 94 : 100)));
     }
 
-    /** The flags of the entry of gossip at {@code at}. */
     static int gossipFlags(byte[] in, int at) {
         return getShort(in, at + 98);
     }
 
-    /** When the node of the entry at {@code at} answered last, in seconds. */
+    /** Returns the pong time of a gossip entry, in seconds. */
     static long gossipPongS(byte[] in, int at) {
         return getInt(in, at + 44);
     }
@@ -366,7 +356,7 @@ public final class BusCodec {
                 }
                 packet.shardId = getText(in, at, ID_BYTES, packet.likelyShardId);
             }
-            default -> {} // of a later version: skipped
+            default -> {} // unknown extensions are skipped
         }
         return true;
     }
@@ -386,7 +376,7 @@ public final class BusCodec {
         putInt(out, at + 4, (int) value);
     }
 
-    @SuppressWarnings("deprecation") // the low byte of each character is what is wanted, and nothing is made on the way
+    @SuppressWarnings("deprecation") // copies the low byte of each character without allocating
     private static void putText(byte[] out, int at, String text, int limit) {
         text.getBytes(0, Math.min(text.length(), limit), out, at);
     }
@@ -403,7 +393,7 @@ public final class BusCodec {
         return getInt(in, at) << 32 | getInt(in, at + 4);
     }
 
-    /** As {@link #getText(byte[], int, int)}, but {@code likely} itself when that is what it says. */
+    /** Decodes a string, returning {@code expected} instead of a new string if they are equal. */
     private static String getText(byte[] in, int at, int limit, String likely) {
         int length = likely.length();
         if (length > limit || length < limit && in[at + length] != 0) {

@@ -1,6 +1,6 @@
 package io.clusterjar.gossip;
 
-/** How many bus packets of each type were sent and received. */
+/** Counts of sent and received bus packets by type, for {@code CLUSTER INFO}. */
 public final class BusCounters {
     private final long[] sent = new long[BusType.ALL.size()];
     private final long[] received = new long[BusType.ALL.size()];
@@ -16,17 +16,15 @@ public final class BusCounters {
         }
     }
 
-    /** Packets of {@code type} sent. */
     public long sent(BusType type) {
         return sent[type.ordinal()];
     }
 
-    /** Packets of {@code type} received. */
     public long received(BusType type) {
         return received[type.ordinal()];
     }
 
-    /** Links that were closed because too much was queued on them. */
+    /** Returns the number of links closed for exceeding {@code cluster-link-sendbuf-limit}. */
     public long bufferLimitExceeded() {
         return bufferLimitExceeded;
     }

@@ -2,11 +2,9 @@ package io.clusterjar.gossip;
 
 import java.util.Arrays;
 
-/** Cuts the bytes of one inbound or outbound link into packets. */
+/** Splits the byte stream of one bus link into packets. */
 public final class BusFramer {
-    /**
-     * Longest packet that is taken; a longer one means a broken or hostile peer. Published messages are below 512 MB.
-     */
+    /** Maximum packet length. Published messages are below 512 MB, so a longer packet is a protocol error. */
     public static final int LENGTH_LIMIT_BYTES = 1 << 29;
 
     private static final int PREFIX_BYTES = 8;
@@ -18,17 +16,17 @@ public final class BusFramer {
     private byte[] held = NOTHING;
     private int length;
 
-    /** Takes one whole packet. */
+    /** A consumer of complete packets. */
     @FunctionalInterface
     public interface Sink {
-        /** The bytes are valid during the call only; returning false stops the cutting, for the link is closed. */
+        /** Handles a packet whose bytes are valid only during the call. Returns false if the link has been closed. */
         boolean packet(byte[] bytes, int offset, int length);
     }
 
     /**
-     * Takes what arrived and hands over all packets that are whole.
+     * Consumes received bytes and passes each complete packet to {@code sink}.
      *
-     * @return false when the bytes are no bus packets: the link must be closed
+     * @return false on a protocol error; the caller must close the link
      */
     public boolean accept(byte[] bytes, int offset, int count, Sink sink) {
         byte[] from = bytes;
@@ -70,7 +68,7 @@ public final class BusFramer {
 
     private void keep(byte[] from, int at, int count) {
         if (from == held) {
-            if (at > 0 && held.length > MAX_KEPT_BYTES) { // what was long is done with
+            if (at > 0 && held.length > MAX_KEPT_BYTES) { // release the buffer of a large packet
                 held = Arrays.copyOfRange(held, at, at + count);
             } else if (at > 0) {
                 System.arraycopy(held, at, held, 0, count);

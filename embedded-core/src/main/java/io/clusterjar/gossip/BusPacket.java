@@ -6,85 +6,75 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A packet of the cluster bus: the header that every packet has, and the payloads of the types. Only the payload of its
- * type is meaningful. Built by its sender, then read only.
+ * A cluster bus packet: the common header and the payload fields of all types. Only the fields of its own type are
+ * meaningful. Read-only once built.
  */
 public final class BusPacket {
-    /** The sender is a master that paused its writers for a manual failover. */
+    /** The sender is a master that has paused writes for a manual failover. */
     public static final int PAUSED = 1;
-    /** The vote is asked for although the master is not failed. */
+    /** The vote is requested although the master is not marked as FAIL. */
     public static final int FORCE_ACK = 2;
-    /** The sender understands extensions. */
+    /** The sender supports ping extensions. */
     public static final int EXT_DATA = 4;
 
-    /** Its type. */
     public final BusType type;
-    /** The sender's id. */
     public String sender = "";
-    /** The highest epoch that the sender saw. */
     public long currentEpoch;
-    /** The epoch of the sender's slots, or of its master's. */
+    /** The config epoch of the sender, or of its master. */
     public long configEpoch;
     /** The sender's replication offset in bytes. */
     public long offset;
-    /** Slots of the sender, or of its master. */
+    /** The slots of the sender, or of its master. */
     public SlotSet slots = new SlotSet();
-    /** The id of the sender's master; empty when it is a master. */
+    /** The ID of the sender's master, or empty if the sender is a master. */
     public String master = "";
-    /** The address that the sender announces; empty when the receiver shall find it out. */
+    /** The announced IP address, or empty if the receiver should use the link's peer address. */
     public String ip = "";
-    /** Whether nodes talk by TLS: then a client port for TLS stands where else the one without it does. */
+    /** The value of {@code tls-cluster}, which swaps the two client ports on the wire. */
     public boolean tls;
-    /** The sender's client port without encryption; 0 when it has none. */
+    /** The sender's plaintext client port, or 0. */
     public int port;
-    /** The sender's client port for TLS; 0 when it has none. */
+    /** The sender's TLS client port, or 0. */
     public int tlsPort;
-    /** The sender's bus port. */
     public int busPort;
     /** Bits of {@link NodeFlag}. */
     public int flags;
-    /** Whether the cluster is down in the sender's view. */
+    /** True if the cluster is down in the sender's view. */
     public boolean down;
     /** Bits {@link #PAUSED}, {@link #FORCE_ACK}, {@link #EXT_DATA}. */
     public int messageFlags;
 
-    /** Ping: what the sender says of others. */
+    /** Ping: the decoded gossip entries. */
     public final List<GossipEntry> gossip = new ArrayList<>(0);
-    /** Ping: nodes that the sender speaks of, as it knows them when the packet is written. */
+    /** Ping: the nodes to write as gossip entries, with their state at encoding time. */
     final List<KnownNode> gossipOf;
-    /** Ping: where the gossip begins in the bytes that the packet was read from, when it was left there. */
+    /** Ping: the offset of the gossip entries in the input, if decoded in place. */
     int gossipAt;
-    /** Ping: how many entries were left there. */
+    /** Ping: the number of gossip entries, if decoded in place. */
     int gossipCount;
-    /** Ping: the announced host name; null when the extension is missing. */
+    /** Ping: the hostname extension, or null. */
     public @Nullable String hostname;
-    /** Ping: the name that people gave to the node; null when the extension is missing. */
+    /** Ping: the human node name extension, or null. */
     public @Nullable String nodename;
-    /** Ping: the sender's shard; null when the extension is missing. */
+    /** Ping: the shard ID extension, or null. */
     public @Nullable String shardId;
-    /** Ping: what its shard was so far. */
+    /** Ping: the sender's known shard ID, reused to avoid allocating a string. */
     String likelyShardId = "";
-    /** Ping: nodes that the sender was told to forget. */
+    /** Ping: the sender's blacklist. */
     public final List<Forgotten> forgotten = new ArrayList<>(0);
-    /** Fail and update: the node that is spoken of. */
+    /** FAIL and UPDATE: the ID of the node that the packet describes. */
     public String about = "";
-    /** Update: the epoch of its slots. */
+    /** UPDATE: that node's config epoch. */
     public long aboutEpoch;
-    /** Update: its slots. */
+    /** UPDATE: that node's slots. */
     public SlotSet aboutSlots = new SlotSet();
-    /** Publish: the channel. */
     public byte[] channel = {};
-    /** Publish: the message. Module: all that follows the module's header. */
+    /** PUBLISH: the message. MODULE: the entire payload. */
     public byte[] message = {};
 
-    /**
-     * A node that shall be forgotten.
-     *
-     * @param ttlS for how long it must not be let in again, in seconds
-     */
+    /** A node to forget and to blacklist for {@code ttlS} seconds. */
     public record Forgotten(String id, long ttlS) {}
 
-    /** An empty packet of {@code type}. */
     public BusPacket(BusType type) {
         this(type, List.of());
     }

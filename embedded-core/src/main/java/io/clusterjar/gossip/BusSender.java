@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Builds bus packets out of what the node knows, and sends them. */
+/** Builds bus packets from the cluster state and sends them. */
 final class BusSender {
     private static final int MIN_GOSSIP = 3;
-    /** A longer packet, which only a published message makes, leaves no buffer behind. */
+    /** A larger buffer, which only a published message needs, is released after use. */
     private static final int MAX_KEPT_BYTES = 1 << 16;
 
     private static final byte[] NOTHING = {};
@@ -19,7 +19,7 @@ final class BusSender {
     private final LocalFacts facts;
     private final RandomSource random;
     private final BusCounters counters;
-    /** Whom the ping that is being made speaks of. */
+    /** The gossip section of the ping being built. */
     private final List<KnownNode> spokenOf = new ArrayList<>();
 
     private byte[] bytes = NOTHING;
@@ -107,7 +107,7 @@ final class BusSender {
         for (int i = 0; i < nodes.size() && state.suspects > 0; i++) {
             KnownNode node = nodes.get(i);
             if (node.is(NodeFlag.PFAIL) && !node.is(NodeFlag.HANDSHAKE | NodeFlag.NOADDR)) {
-                spokenOf.add(node); // suspicions always travel, so that they become failures in time
+                spokenOf.add(node); // PFAIL nodes are always included, so that failure reports reach a quorum in time
             }
         }
     }
@@ -135,7 +135,7 @@ final class BusSender {
         }
     }
 
-    /** Writes a packet to {@link #bytes} and returns its length. */
+    /** Encodes a packet into {@link #bytes} and returns its length. */
     private int write(BusPacket packet) {
         int length = BusCodec.lengthBytes(packet);
         if (bytes.length < length) {
@@ -145,7 +145,7 @@ final class BusSender {
         return length;
     }
 
-    /** Sends one packet to all nodes that {@code to} accepts and that are connected. */
+    /** Sends a packet to all connected nodes that match {@code filter}. */
     void broadcast(BusPacket packet, Predicate<KnownNode> to) {
         int length = write(packet);
         for (KnownNode node : state.snapshot()) {

@@ -2,32 +2,28 @@ package io.clusterjar.gossip;
 
 import java.util.List;
 
-/** Types of bus packets, in the order of their numbers on the wire. */
+/** Bus packet types. The ordinal is the type number on the wire. */
 public enum BusType {
-    /** Asks for a {@link #PONG}; carries gossip. */
+    /** Requests a {@link #PONG}. Carries gossip. */
     PING("ping"),
-    /** Answers a ping, or announces a change to all; carries gossip. */
+    /** Replies to a ping or broadcasts a configuration change. Carries gossip. */
     PONG("pong"),
-    /** A ping that asks to be let into the receiver's table. */
+    /** A ping that makes the receiver add the sender to its node table. */
     MEET("meet"),
-    /** A node is failed. */
+    /** Marks a node as FAIL. */
     FAIL("fail"),
-    /** A message for a channel. */
     PUBLISH("publish"),
-    /** A replica asks for a vote. */
+    /** A replica's request for a failover vote. */
     AUTH_REQUEST("auth-req"),
-    /** The vote. */
+    /** A granted vote. */
     AUTH_ACK("auth-ack"),
-    /** Newer slots of some node. */
+    /** A newer slot configuration of a node. */
     UPDATE("update"),
-    /** A replica asks its master to pause for a manual failover. */
+    /** A replica's request that its master pause for a manual failover. */
     MFSTART("mfstart"),
-    /** A module's message. */
     MODULE("module"),
-    /** A message for a shard channel. */
     PUBLISHSHARD("publishshard");
 
-    /** All types by number. */
     public static final List<BusType> ALL = List.of(values());
 
     private final String label;
@@ -36,12 +32,12 @@ public enum BusType {
         this.label = label;
     }
 
-    /** As {@code CLUSTER INFO} names it. */
+    /** Returns the name used in {@code CLUSTER INFO}. */
     public String label() {
         return label;
     }
 
-    /** Whether it carries gossip and extensions. */
+    /** Returns true if this type carries gossip and extensions. */
     public boolean isPing() {
         return this == PING || this == PONG || this == MEET;
     }

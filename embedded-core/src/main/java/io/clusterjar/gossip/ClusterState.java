@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node knows of its cluster: nodes in the order in which they became known, who owns which slot, slots on
- * their way, epochs. Holds the rules that keep these consistent; decides nothing.
+ * One node's view of the cluster ({@code clusterState}): the nodes in order of discovery, slot owners, migrating and
+ * importing slots, and epochs. It keeps these consistent but makes no protocol decisions.
  */
 public final class ClusterState {
     private final Map<String, KnownNode> byId = new LinkedHashMap<>();
@@ -40,14 +40,13 @@ public final class ClusterState {
     long generation;
     private long rewrites;
 
-    /** Hears that a slot lost its owner, who may get it back at once or lose it to another. */
+    /** Notified when a slot is unassigned, even if it is reassigned immediately afterwards. */
     @FunctionalInterface
     public interface SlotListener {
-        /** {@code slot} is bound to nobody. */
         void unbound(int slot, KnownNode formerOwner);
     }
 
-    /** A node alone in its cluster. */
+    /** Creates the state of a master that knows no other nodes. */
     public ClusterState(String id, String shardId, long nowMs, SlotListener listener) {
         this.listener = listener;
         myself = new KnownNode(id, shardId, NodeFlag.MYSELF | NodeFlag.MASTER, nowMs, attention);
@@ -56,17 +55,16 @@ public final class ClusterState {
 
     // ---- nodes
 
-    /** This node. */
     public KnownNode myself() {
         return myself;
     }
 
-    /** All nodes, this one and those in handshake included. */
+    /** Returns all nodes, including this one and those in handshake. */
     public List<KnownNode> nodes() {
         return Collections.unmodifiableList(nodes);
     }
 
-    /** All nodes as they are now: what is walked may come and go meanwhile. */
+    /** Returns a copy of the node list that is safe to iterate while nodes are added or removed. */
     List<KnownNode> snapshot() {
         if (snapshotOf != members) {
             snapshot = List.copyOf(nodes);
@@ -75,19 +73,16 @@ public final class ClusterState {
         return snapshot;
     }
 
-    /** Who is not let in for a while. */
     public ForgottenNodes forgotten() {
         return forgotten;
     }
 
-    /** The node of that id. */
     public @Nullable KnownNode lookup(String id) {
         return byId.get(id);
     }
 
     /**
-     * The nodes of {@code count} entries of gossip, null for those that are not known, in an array that the next call
-     * uses again.
+     * Looks up the nodes of {@code count} gossip entries, with null for unknown nodes. The next call reuses the array.
      */
     @Nullable
     KnownNode[] lookupAll(byte[] bytes, int at, int count) {
@@ -102,7 +97,6 @@ public final class ClusterState {
         return found;
     }
 
-    /** A new node in the table. */
     KnownNode create(String id, String shardId, int flags, long nowMs) {
         KnownNode node = new KnownNode(id, shardId, flags, nowMs, attention);
         add(node);
@@ -116,7 +110,7 @@ public final class ClusterState {
         generation++;
     }
 
-    /** Gives a node its real id. */
+    /** Changes a node's ID. */
     void rename(KnownNode node, String id) {
         byId.remove(node.id());
         node.id(id);
@@ -125,7 +119,7 @@ public final class ClusterState {
         generation++;
     }
 
-    /** Makes {@code self}, just read from a file, this node. */
+    /** Replaces the placeholder for this node with the node read from {@code nodes.conf}. */
     void becomeMyself(KnownNode self) {
         KnownNode old = myself;
         if (old != self) {
@@ -136,7 +130,7 @@ public final class ClusterState {
         }
     }
 
-    /** Removes a node with all that refers to it, and closes its links. */
+    /** Removes a node and all references to it, and closes its links. */
     public void remove(KnownNode node) {
         open.forget(node);
         unbindAll(node);
@@ -166,7 +160,7 @@ public final class ClusterState {
         todo(Todo.SAVE | Todo.STATE);
     }
 
-    /** Makes this node a replica of {@code master}; its slots must be gone. */
+    /** Makes this node, which must own no slots, a replica of {@code master}. */
     void makeReplica(KnownNode master) {
         assert master != myself && myself.slots().count() == 0;
         if (myself.isMaster()) {
@@ -180,7 +174,7 @@ public final class ClusterState {
         generation++;
     }
 
-    /** Moves a node into a shard. */
+    /** Sets a node's shard ID and propagates it within this node's shard. */
     void shardId(KnownNode node, String shardId) {
         if (!node.shardId().equals(shardId)) {
             node.shardId(shardId);
@@ -190,12 +184,12 @@ public final class ClusterState {
             todo(Todo.SAVE);
         }
         if (node == myself.master() && !myself.shardId().equals(shardId)) {
-            myself.shardId(shardId); // it followed its master before that one had said its shard
+            myself.shardId(shardId); // replication started before the master announced its shard ID
             todo(Todo.SAVE);
         }
     }
 
-    /** Takes new ids, as a hard reset wants it. */
+    /** Replaces this node's ID and shard ID, as for {@code CLUSTER RESET HARD}. */
     public void newIdentity(String id, String shardId) {
         rename(myself, id);
         myself.shardId(shardId);
@@ -203,54 +197,50 @@ public final class ClusterState {
 
     // ---- slots
 
-    /** Who owns {@code slot}. */
     public @Nullable KnownNode owner(int slot) {
         return owners[slot];
     }
 
-    /** Where this node hands {@code slot} to. */
     public @Nullable KnownNode migratingTo(int slot) {
         return open.target(slot);
     }
 
-    /** Marks {@code slot} as on its way to {@code target}, or no more. */
+    /** Marks {@code slot} as migrating to {@code target}, or clears the mark if that is null. */
     public void migratingTo(int slot, @Nullable KnownNode target) {
         open.target(slot, target);
     }
 
-    /** Where this node gets {@code slot} from. */
     public @Nullable KnownNode importingFrom(int slot) {
         return open.source(slot);
     }
 
-    /** Marks {@code slot} as coming from {@code source}, or no more. */
+    /** Marks {@code slot} as importing from {@code source}, or clears the mark if that is null. */
     public void importingFrom(int slot, @Nullable KnownNode source) {
         open.source(slot, source);
     }
 
-    /** The slots that are on their way to or from this node. Not to be changed. */
+    /** Returns the migrating and importing slots. The caller must not modify the set. */
     public SlotSet openSlots() {
         return open.all();
     }
 
-    /** Whether no owner has let go of a slot of its own. */
+    /** Returns true if every assigned slot is still claimed by its owner. */
     boolean allAreClaimed() {
         return notClaimed.isEmpty();
     }
 
-    /** The slots of {@code owner}, but for those that it does not claim any more. */
+    /** Returns the slots of {@code owner}, except those that it no longer claims. */
     SlotSet claimedSlots(KnownNode owner) {
         SlotSet slots = new SlotSet(owner.slots());
         slots.removeAll(notClaimed);
         return slots;
     }
 
-    /** Whether nobody owns {@code slot}, or its owner ceased to claim it. */
+    /** Returns true if {@code slot} is unassigned or its owner no longer claims it. */
     public boolean unclaimed(int slot) {
         return owners[slot] == null || notClaimed.get(slot);
     }
 
-    /** Notes whether the owner of {@code slot} still claims it. */
     void claimed(int slot, boolean claimed) {
         if (claimed) {
             notClaimed.clear(slot);
@@ -259,7 +249,7 @@ public final class ClusterState {
         }
     }
 
-    /** Binds a free slot; false when it is not free. */
+    /** Assigns a slot. Returns false if it is already assigned. */
     public boolean bind(int slot, KnownNode owner) {
         if (owners[slot] != null) {
             return false;
@@ -272,7 +262,7 @@ public final class ClusterState {
         return true;
     }
 
-    /** Binds those slots from {@code first} to {@code last}, both included, that are free. */
+    /** Assigns the unassigned slots from {@code first} to {@code last}, inclusive. */
     void bindAll(int first, int last, KnownNode owner) {
         boolean free = true;
         for (KnownNode node : nodes) {
@@ -291,7 +281,7 @@ public final class ClusterState {
         }
     }
 
-    /** Frees a slot; false when it is free. */
+    /** Unassigns a slot. Returns false if it was not assigned. */
     public boolean unbind(int slot) {
         KnownNode owner = owners[slot];
         if (owner == null) {
@@ -305,7 +295,7 @@ public final class ClusterState {
         return true;
     }
 
-    /** Frees all slots of {@code node} and says how many they were. */
+    /** Unassigns all slots of {@code node} and returns their number. */
     public int unbindAll(KnownNode node) {
         int freed = node.slots().count();
         for (int slot = node.slots().next(0); slot >= 0; slot = node.slots().next(slot + 1)) {
@@ -314,7 +304,7 @@ public final class ClusterState {
         return freed;
     }
 
-    /** Forgets all slots that are on their way. */
+    /** Clears all migrating and importing marks. */
     public void closeAllSlots() {
         open.clear();
     }
@@ -330,37 +320,32 @@ public final class ClusterState {
 
     // ---- epochs
 
-    /** The highest epoch seen. */
     public long currentEpoch() {
         return currentEpoch;
     }
 
-    /** Raises the current epoch by one and returns it. */
+    /** Increments the current epoch and returns it. */
     public long nextEpoch() {
         return ++currentEpoch;
     }
 
-    /** Sets the current epoch. */
     public void currentEpoch(long epoch) {
         currentEpoch = epoch;
     }
 
-    /** The epoch of this node's last vote. */
     public long lastVoteEpoch() {
         return lastVoteEpoch;
     }
 
-    /** Remembers the epoch of this node's last vote. */
     public void lastVoteEpoch(long epoch) {
         lastVoteEpoch = epoch;
     }
 
-    /** Gives a node's slots an epoch. */
     public void configEpoch(KnownNode node, long epoch) {
         node.configEpoch(epoch);
     }
 
-    /** The highest of all epochs. */
+    /** Returns the maximum of the current epoch and all config epochs. */
     public long maxEpoch() {
         long max = currentEpoch;
         for (KnownNode node : nodes) {
@@ -369,7 +354,7 @@ public final class ClusterState {
         return max;
     }
 
-    /** Takes a new epoch without asking anybody; false when this node has the highest already. */
+    /** Takes a new config epoch without an election. Returns false if this node already has the greatest. */
     public boolean bumpEpochWithoutConsensus() {
         if (myself.configEpoch() == 0 || myself.configEpoch() != maxEpoch()) {
             takeEpoch();
@@ -379,45 +364,44 @@ public final class ClusterState {
         return false;
     }
 
-    /** Takes a new epoch without asking anybody: another node may get the same. */
+    /** Takes a new config epoch without an election, so it may collide with another node's. */
     void takeEpoch() {
         takenEpoch = nextEpoch();
         myself.configEpoch(takenEpoch);
     }
 
-    /** The last epoch that this node took without asking anybody, in this life; 0 for none. */
+    /** Returns the last epoch taken without an election since this node started, or 0. */
     public long takenEpoch() {
         return takenEpoch;
     }
 
     // ---- state
 
-    /** Whether the cluster serves. */
+    /** Returns true if the state is {@code cluster_state:ok}. */
     public boolean ok() {
         return ok;
     }
 
-    /** Masters that own slots. */
+    /** Returns the number of masters that own slots. */
     public int size() {
         return size;
     }
 
-    /** A majority of the masters that own slots. */
     public int quorum() {
         return size / 2 + 1;
     }
 
-    /** Changes whenever nodes or owners changed: what was derived from an older value is stale. */
+    /** Returns a counter that changes with the node table and the slot owners, for invalidating derived data. */
     public long generation() {
         return generation;
     }
 
-    /** Changes whenever anything changed that nodes.conf tells, or that decides whether the cluster serves. */
+    /** Returns a counter that changes with anything that affects {@code nodes.conf} or the cluster state. */
     long changes() {
         return generation + rewrites;
     }
 
-    /** Adds bits of {@link Todo}. */
+    /** Schedules the given {@link Todo} flags. */
     public void todo(int bits) {
         if ((bits & (Todo.SAVE | Todo.STATE)) != 0) {
             rewrites++;
@@ -425,7 +409,7 @@ public final class ClusterState {
         todo |= bits;
     }
 
-    /** Takes away and returns what is to be done. */
+    /** Returns and clears the scheduled {@link Todo} flags. */
     public int takeTodo() {
         int taken = todo;
         todo = 0;

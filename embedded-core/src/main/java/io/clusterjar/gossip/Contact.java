@@ -2,47 +2,42 @@ package io.clusterjar.gossip;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * How this node and another one are in touch: over which links, and what was heard when. The part of a
- * {@link KnownNode} that changes with every ping.
- */
+/** The links, ping times and failure reports of a peer: the part of {@link KnownNode} that changes with every ping. */
 abstract sealed class Contact permits KnownNode {
     private final Attention attention;
-    /** Where {@link Attention} has it. */
+    /** The index in {@link Attention}. */
     private int place;
 
     private @Nullable Link link;
     private @Nullable Link inboundLink;
-    /** Formed together with this node: their first link needs no greeting. */
+    /** True if the cluster was formed with both nodes, so that their first link needs no initial ping. */
     private boolean acquainted;
 
     private long pingSentMs;
     private long pongReceivedMs;
     private long dataReceivedMs;
     private long lastGossipPing;
-    /** Null when there never was one, as for most: each packet asks for a tenth of all nodes. */
+    /** Null if there are no reports, which is the usual case. Every packet queries this for a tenth of all nodes. */
     private @Nullable FailureReports failureReports;
 
     Contact(Attention attention) {
         this.attention = attention;
     }
 
-    /** This node's link to it. */
+    /** Returns the outbound link. */
     public final @Nullable Link link() {
         return link;
     }
 
-    /** Its link to this node. */
     public final @Nullable Link inboundLink() {
         return inboundLink;
     }
 
-    /** This node has a link to it. */
     final void connected(Link newLink) {
         link = newLink;
     }
 
-    /** It has a link to this node; a former one is closed. */
+    /** Sets the inbound link and closes the previous one. */
     final void connectedFrom(Link newLink) {
         if (inboundLink != null && inboundLink != newLink) {
             inboundLink.close();
@@ -50,14 +45,12 @@ abstract sealed class Contact permits KnownNode {
         inboundLink = newLink;
     }
 
-    /** It is not where this node's link leads. */
     final void closeLink() {
         if (link != null) {
             link.close();
         }
     }
 
-    /** It is no member any more. */
     final void closeLinks() {
         closeLink();
         if (inboundLink != null) {
@@ -65,11 +58,10 @@ abstract sealed class Contact permits KnownNode {
         }
     }
 
-    /** A link is gone. */
     final void lost(Link gone) {
         if (link == gone) {
             link = null;
-            acquainted = false; // the next one greets, for what was asked on this one is not answered any more
+            acquainted = false; // the next link must ping, because pings on this one will not be answered
             attention.look(this);
         }
         if (inboundLink == gone) {
@@ -77,13 +69,13 @@ abstract sealed class Contact permits KnownNode {
         }
     }
 
-    /** Both were there when the cluster was formed, where it has answered at {@code pongMs}: no ping is pending. */
+    /** Marks the peer as known since the cluster was formed, with its last pong at {@code pongMs}. */
     final void knownFromTheStart(long pongMs) {
         acquainted = true;
         ponged(pongMs);
     }
 
-    /** Whether the link that is open now needs no greeting; a later one does. */
+    /** Returns true if the current link needs no initial ping, and clears that flag for later links. */
     final boolean skipsGreeting() {
         boolean skips = acquainted;
         acquainted = false;
@@ -92,52 +84,49 @@ abstract sealed class Contact permits KnownNode {
 
     // ---- pings and pongs
 
-    /** When a ping went out that is not answered yet; 0 when none is pending. */
+    /** Returns the time of the pending ping, or 0 if there is none. */
     public final long pingSentMs() {
         return pingSentMs;
     }
 
-    /** A ping went out at that time, or should have: it has been silent since; 0 when none is pending. */
+    /** Sets the time at which the pending ping was sent or attempted; 0 for none. */
     final void pinged(long atMs) {
         pingSentMs = atMs;
     }
 
-    /** When its last pong came. */
     public final long pongReceivedMs() {
         return pongReceivedMs;
     }
 
-    /** It answered the last ping. */
     final void ponged(long nowMs) {
         pongReceivedMs = nowMs;
         pingSentMs = 0;
     }
 
-    /** Others have heard a pong of it, maybe later than this node. */
+    /** Advances the pong time to a value reported in gossip. */
     final void othersHeardPong(long atMs) {
         pongReceivedMs = Math.max(pongReceivedMs, atMs);
     }
 
-    /** When its last packet came, whatever it said. */
+    /** Returns the time of the last packet of any type. */
     final long dataReceivedMs() {
         return dataReceivedMs;
     }
 
-    /** A packet of it came, whatever it says. */
     final void heard(long nowMs) {
         dataReceivedMs = nowMs;
     }
 
-    /** Marks it as spoken of in the ping of that number; false when it was already. */
+    /** Marks the peer as included in the ping with that number. Returns false if it already was. */
     final boolean speakOf(long ping) {
         boolean first = lastGossipPing != ping;
         lastGossipPing = ping;
         return first;
     }
 
-    // ---- what others say of it
+    // ---- failure reports
 
-    /** Notes that {@code reporter} cannot reach it. */
+    /** Adds or refreshes a failure report. Returns true if it is new. */
     final boolean reportFailure(KnownNode reporter, long nowMs) {
         if (failureReports == null) {
             failureReports = new FailureReports();
@@ -145,12 +134,11 @@ abstract sealed class Contact permits KnownNode {
         return failureReports.add(reporter, nowMs);
     }
 
-    /** Forgets what {@code reporter} said. */
     final boolean withdrawReport(KnownNode reporter) {
         return failureReports != null && failureReports.remove(reporter);
     }
 
-    /** How many nodes reported it within {@code ttlMs}; older reports are forgotten. */
+    /** Discards reports older than {@code ttlMs} and returns the number that remain. */
     public final int failureReports(long nowMs, long ttlMs) {
         if (failureReports == null) {
             return 0;
@@ -162,14 +150,12 @@ abstract sealed class Contact permits KnownNode {
         return reports;
     }
 
-    // ---- its place in the rounds over all nodes
+    // ---- cron schedule
 
-    /** Where {@link Attention} has it. */
     final int place() {
         return place;
     }
 
-    /** Where {@link Attention} has it from now on. */
     final void place(int newPlace) {
         place = newPlace;
     }

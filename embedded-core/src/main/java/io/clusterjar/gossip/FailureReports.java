@@ -3,28 +3,27 @@ package io.clusterjar.gossip;
 import org.agrona.collections.Object2LongHashMap;
 
 /**
- * Who reported a node as failing, and when last. Where a large cluster is split, each node keeps hundreds of reports of
- * each node of the other side.
+ * The failure reports about one node, with the latest time per reporter. When a large cluster is partitioned, each node
+ * keeps hundreds of reports for each node on the other side.
  */
 final class FailureReports {
     private static final long NONE = Long.MIN_VALUE;
 
     private final Object2LongHashMap<KnownNode> times = new Object2LongHashMap<>(NONE);
-    /** No report is older. */
+    /** A lower bound of all report times. */
     private long oldestMs = Long.MAX_VALUE;
 
-    /** Notes that {@code reporter} cannot reach the node; whether it had not said so before. */
+    /** Adds or refreshes a report. Returns true if it is new. */
     boolean add(KnownNode reporter, long nowMs) {
         oldestMs = Math.min(oldestMs, nowMs);
         return times.put(reporter, nowMs) == NONE;
     }
 
-    /** Forgets what {@code reporter} said; whether there was anything. */
     boolean remove(KnownNode reporter) {
         return times.removeKey(reporter) != NONE;
     }
 
-    /** How many reported the node within {@code ttlMs}; older reports are forgotten. */
+    /** Discards reports older than {@code ttlMs} and returns the number that remain. */
     int count(long nowMs, long ttlMs) {
         if (!times.isEmpty() && nowMs - oldestMs > ttlMs) {
             forgetUntil(nowMs - ttlMs);

@@ -4,26 +4,24 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Nodes that are not let in again for a while, for others still speak of them. */
+/** The IDs of forgotten nodes, which gossip must not add again until their TTL expires. */
 public final class ForgottenNodes {
-    /** How long a node that an operator lets the cluster forget is not let in again. */
+    /** The TTL of an entry added by {@code CLUSTER FORGET}. */
     static final long TTL_MS = 60_000;
 
     private final Map<String, Long> untilMs = new LinkedHashMap<>();
 
-    /** Lets a node not in again for {@code ttlMs}. */
     void add(String id, long nowMs, long ttlMs) {
         purge(nowMs);
         untilMs.put(id, nowMs + ttlMs);
     }
 
-    /** Whether a node must not be let in. */
     public boolean has(String id, long nowMs) {
         purge(nowMs);
         return untilMs.containsKey(id);
     }
 
-    /** For how long each must not be let in, in seconds. */
+    /** Returns the remaining TTL of each entry, in seconds. */
     Map<String, Long> leftS(long nowMs) {
         purge(nowMs);
         Map<String, Long> left = new LinkedHashMap<>();
@@ -31,7 +29,6 @@ public final class ForgottenNodes {
         return left;
     }
 
-    /** Lets all in again. */
     public void clear() {
         untilMs.clear();
     }

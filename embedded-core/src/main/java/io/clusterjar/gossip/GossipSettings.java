@@ -2,7 +2,7 @@ package io.clusterjar.gossip;
 
 import io.clusterjar.config.Flaw;
 
-/** The parameters that membership reads; they may change at any time. */
+/** The configuration that {@link Membership} reads. Values may change at any time. */
 public interface GossipSettings {
     /** {@code cluster-node-timeout} in milliseconds. */
     long nodeTimeoutMs();
@@ -25,20 +25,19 @@ public interface GossipSettings {
     /** {@code cluster-announce-ip}, or empty. */
     String announcedIp();
 
-    /** {@code tls-cluster}: whether nodes talk by TLS, and so name their ports for it first. */
+    /** {@code tls-cluster}, which makes the TLS port the primary port in packets. */
     default boolean tlsCluster() {
         return false;
     }
 
-    /** The client port that others shall use; 0 when there is none without encryption. */
+    /** The announced plaintext client port, or 0. */
     int announcedPort();
 
-    /** The client port for TLS that others shall use; 0 when there is none. */
+    /** The announced TLS client port, or 0. */
     default int announcedTlsPort() {
         return 0;
     }
 
-    /** The bus port that others shall use. */
     int announcedBusPort();
 
     /** {@code cluster-announce-hostname}, or empty. */
@@ -47,7 +46,7 @@ public interface GossipSettings {
     /** {@code cluster-announce-human-nodename}, or empty. */
     String announcedNodename();
 
-    /** Whether a test planted this mistake. */
+    /** Returns true if a test has injected this bug. */
     default boolean has(Flaw flaw) {
         return false;
     }

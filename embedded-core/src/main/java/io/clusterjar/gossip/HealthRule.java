@@ -3,7 +3,7 @@ package io.clusterjar.gossip;
 import io.clusterjar.config.Flaw;
 import io.clusterjar.slot.Slots;
 
-/** Decides whether the cluster serves: enough slots covered, and this node on the side of the majority. */
+/** Computes {@code cluster_state} from slot coverage and the reachable masters ({@code clusterUpdateState}). */
 final class HealthRule {
     static final long WRITABLE_DELAY_MS = 2000;
     private static final long MIN_REJOIN_DELAY_MS = 500;
@@ -22,7 +22,7 @@ final class HealthRule {
         this.trace = trace;
     }
 
-    /** Lets a master come up at once, as if the delay after a start had passed. */
+    /** Lets a master become writable without the usual delay after start-up. */
     void skipStartDelay() {
         firstCallMs = NEVER + 1;
     }
@@ -33,7 +33,7 @@ final class HealthRule {
         }
         boolean master = state.myself().isMaster();
         if (master && !state.ok && nowMs - firstCallMs < WRITABLE_DELAY_MS) {
-            return; // a restarted master must first hear whether it was replaced
+            return; // a restarted master must first have time to learn of a failover
         }
         boolean ok = !settings.requireFullCoverage() || covered();
         int size = 0;
@@ -56,7 +56,7 @@ final class HealthRule {
         }
         long delayMs = Math.max(MIN_REJOIN_DELAY_MS, Math.min(settings.nodeTimeoutMs(), MAX_REJOIN_DELAY_MS));
         if (ok && master && nowMs - minorityMs < delayMs) {
-            return; // after a partition healed, a newer configuration may still be on its way
+            return; // after a partition heals, a newer configuration may still arrive
         }
         state.ok = ok;
         trace.onState(ok);

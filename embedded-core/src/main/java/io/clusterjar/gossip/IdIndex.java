@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds nodes by the bytes of their ids. In a cluster of a thousand a packet tells of a hundred others, so that making
- * strings of ids only to look them up would be most of what a node does. Open addressing by the first eight characters.
+ * A hash table that finds nodes by the raw bytes of their IDs, using open addressing on the first eight characters.
+ * With 1,000 nodes a packet has 100 gossip entries, and decoding their IDs to strings would dominate CPU time.
  */
 final class IdIndex {
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
@@ -15,7 +15,6 @@ final class IdIndex {
     private @Nullable KnownNode[] nodes = {};
     private int shift;
 
-    /** Forgets all and takes these. */
     void fill(List<KnownNode> all) {
         int bits = 64 - Long.numberOfLeadingZeros(all.size() * 2L + 1);
         shift = 64 - bits;
@@ -35,12 +34,12 @@ final class IdIndex {
     }
 
     /**
-     * Finds the nodes of {@code count} entries of gossip.
+     * Looks up the nodes of {@code count} gossip entries.
      *
-     * @param found where they are put, null for those that are not known
+     * @param found receives the nodes, with null for unknown IDs
      */
     void findAll(byte[] bytes, int at, int count, @Nullable KnownNode[] found) {
-        // Nothing of a large cluster is in a cache. Looks that do not depend on each other are fetched together.
+        // In a large cluster most lookups miss the CPU cache. A pass of independent loads overlaps the misses.
         for (int i = 0, entry = at; i < count; i++, entry += BusCodec.GOSSIP_BYTES) {
             found[i] = nodes[place(Identity.head(bytes, entry))];
         }
@@ -54,7 +53,7 @@ final class IdIndex {
         }
     }
 
-    /** The node whose id is at {@code at}, not found at {@code first}. */
+    /** Continues linear probing after a miss in bucket {@code first}. */
     private @Nullable KnownNode search(int first, byte[] bytes, int at) {
         int place = first + 1 & nodes.length - 1;
         Identity identity;

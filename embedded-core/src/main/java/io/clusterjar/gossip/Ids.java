@@ -2,14 +2,12 @@ package io.clusterjar.gossip;
 
 import io.clusterjar.time.RandomSource;
 
-/** Ids of nodes and shards: 40 hexadecimal characters. And what other texts of a node have to look like. */
+/** Generation and validation of node and shard IDs (40 hexadecimal characters), and validation of node names. */
 public final class Ids {
-    /** Length in characters. */
     public static final int LENGTH = 40;
 
     private Ids() {}
 
-    /** A new id. */
     public static String random(RandomSource random) {
         StringBuilder id = new StringBuilder(LENGTH);
         while (id.length() < LENGTH) {
@@ -21,10 +19,7 @@ public final class Ids {
         return id.toString();
     }
 
-    /**
-     * Whether {@code text}, an address or a name, can stand in {@code nodes.conf}, where a blank or a comma would end
-     * it.
-     */
+    /** Returns true if an address or name contains no character that would break a line of {@code nodes.conf}. */
     static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -35,7 +30,6 @@ public final class Ids {
         return true;
     }
 
-    /** Whether {@code text} has the form of an id. */
     public static boolean valid(String text) {
         if (text.length() != LENGTH) {
             return false;

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node as this node knows it. {@link Membership} and its rules say what happens to it; what that means for what is
- * known of it is decided here.
+ * An entry in the node table ({@code clusterNode}). {@link Membership} decides the transitions; this class applies them
+ * to its flags and fields.
  */
 public final class KnownNode extends Contact {
     private final long createdMs;
@@ -39,72 +39,61 @@ public final class KnownNode extends Contact {
         this.createdMs = createdMs;
     }
 
-    // ---- who it is
+    // ---- identity
 
-    /** Its id, 40 hexadecimal characters. */
     public String id() {
         return id;
     }
 
-    /** It says who it is. */
     void id(String realId) {
         id = realId;
     }
 
-    /** The id of its shard: a master and its replicas have the same. */
+    /** Returns the shard ID, which a master shares with its replicas. */
     public String shardId() {
         return shardId;
     }
 
-    /** It is in another shard. */
     void shardId(String newShardId) {
         shardId = newShardId;
     }
 
-    /** When it became known. */
     long createdMs() {
         return createdMs;
     }
 
-    /** Bits of {@link NodeFlag}. */
+    /** Returns the bits of {@link NodeFlag}. */
     public int flags() {
         return flags;
     }
 
-    /** Whether any of the bits is set. */
+    /** Returns true if any of the given flags is set. */
     public boolean is(int flag) {
         return (flags & flag) != 0;
     }
 
-    /** Whether it is a master. */
     public boolean isMaster() {
         return is(NodeFlag.MASTER);
     }
 
-    /** Whether it is a replica. */
     public boolean isReplica() {
         return is(NodeFlag.REPLICA);
     }
 
-    /** Whether a majority found it failed. */
+    /** Returns true if the node is marked as FAIL; PFAIL does not count. */
     public boolean isFailed() {
         return is(NodeFlag.FAIL);
     }
 
-    /** Whether it is this node. */
     public boolean isMyself() {
         return is(NodeFlag.MYSELF);
     }
 
-    /** Whether its real id is not known yet. */
     public boolean inHandshake() {
         return is(NodeFlag.HANDSHAKE);
     }
 
-    /**
-     * Keeps these texts in place of its own, if they are equal: nodes of one JVM need not keep the same id a thousand
-     * times.
-     */
+    /** Replaces the ID and address strings with equal shared instances, so that a JVM holds one copy for all nodes. */
     public void share(Identity same, String sameShardId) {
         if (same.is(id, ip) && shardId.equals(sameShardId)) {
             identity = same;
@@ -114,7 +103,7 @@ public final class KnownNode extends Contact {
         }
     }
 
-    /** Its id and address as packets carry them. */
+    /** Returns the ID and address in encoded form. */
     Identity identity() {
         Identity known = identity;
         if (known == null || !known.is(id, ip)) {
@@ -124,30 +113,27 @@ public final class KnownNode extends Contact {
         return known;
     }
 
-    // ---- its role
+    // ---- role
 
-    /** It is a master. */
     void becomeMaster() {
         flags = flags & ~NodeFlag.REPLICA | NodeFlag.MASTER;
         master = null;
     }
 
-    /** It is a replica; {@link #addReplica} says whose. */
+    /** Sets the replica flag. {@link #addReplica} sets the master. */
     void becomeReplica() {
         flags = flags & ~(NodeFlag.MASTER | NodeFlag.MIGRATE_TO) | NodeFlag.REPLICA;
     }
 
-    /** Replicas of others may move to it when it has none. */
+    /** Makes this master eligible as a target of replica migration. */
     void welcomesReplicas() {
         flags |= NodeFlag.MIGRATE_TO;
     }
 
-    /** It may not stand for election by itself, or may again. */
     void noFailover(boolean never) {
         flags = never ? flags | NodeFlag.NOFAILOVER : flags & ~NodeFlag.NOFAILOVER;
     }
 
-    /** {@code replica} replicates it from now on. */
     void addReplica(KnownNode replica) {
         if (!replicas.contains(replica)) {
             replicas.add(replica);
@@ -156,7 +142,6 @@ public final class KnownNode extends Contact {
         replica.master = this;
     }
 
-    /** {@code replica} replicates it no more. */
     void removeReplica(KnownNode replica) {
         if (replicas.remove(replica) && replicas.isEmpty()) {
             flags &= ~NodeFlag.MIGRATE_TO;
@@ -166,7 +151,7 @@ public final class KnownNode extends Contact {
         }
     }
 
-    /** It replicates nobody, and nobody replicates it. */
+    /** Detaches the node from its master and its replicas. */
     void removeFamily() {
         for (KnownNode replica : replicas) {
             replica.master = null;
@@ -177,17 +162,17 @@ public final class KnownNode extends Contact {
         }
     }
 
-    /** The master that it replicates; null for masters and when not known. */
+    /** Returns the master, or null if this node is a master or its master is unknown. */
     public @Nullable KnownNode master() {
         return master;
     }
 
-    /** Its replicas, in the order in which they became known. */
+    /** Returns the replicas in order of discovery. */
     public List<KnownNode> replicas() {
         return Collections.unmodifiableList(replicas);
     }
 
-    /** Replicas that are neither failed nor suspected. */
+    /** Returns the number of replicas that are not marked as FAIL. */
     public int okReplicas() {
         int ok = 0;
         for (KnownNode replica : replicas) {
@@ -198,12 +183,12 @@ public final class KnownNode extends Contact {
         return ok;
     }
 
-    /** Since when it has been a master that nobody replicates, for a replica that may move; 0 when it is none. */
+    /** Returns the time since which this master has had no working replica, or 0. */
     long orphanedMs() {
         return orphanedMs;
     }
 
-    /** Whether it is a master that nobody replicates; it may have been one before. */
+    /** Sets or clears the orphaned state, keeping the time at which it began. */
     void orphaned(boolean orphaned, long nowMs) {
         if (!orphaned) {
             orphanedMs = 0;
@@ -212,78 +197,73 @@ public final class KnownNode extends Contact {
         }
     }
 
-    // ---- its slots and epochs
+    // ---- slots and epochs
 
-    /** The slots that it owns; {@link ClusterState} alone changes them, who knows the owner of each. */
+    /** Returns the node's slots. Only {@link ClusterState} may modify the set, because it also maps slots to owners. */
     public SlotSet slots() {
         return slots;
     }
 
-    /** The epoch of its slots. */
     public long configEpoch() {
         return configEpoch;
     }
 
-    /** Its slots have another epoch. */
     void configEpoch(long epoch) {
         configEpoch = epoch;
     }
 
-    /** The epoch that counts for it: that of its master when it is a replica. */
+    /** Returns the master's config epoch for a replica, otherwise the node's own. */
     public long effectiveEpoch() {
         return isReplica() && master != null ? master.configEpoch : configEpoch;
     }
 
-    /**
-     * Takes a replica's master's epoch for its own, as its first packet would say it: a file tells 0 of every replica.
-     */
+    /** Copies the master's config epoch, as the replica's first packet would. A replica is loaded with epoch 0. */
     public void takeEpochOfMaster() {
         configEpoch = effectiveEpoch();
     }
 
-    // ---- where it is
+    // ---- address
 
-    /** Its address; empty when not known. */
+    /** Returns the IP address, or empty if unknown. */
     public String ip() {
         return ip;
     }
 
-    /** Its client port without encryption; 0 when it has none. */
+    /** Returns the plaintext client port, or 0. */
     public int port() {
         return port;
     }
 
-    /** Its client port for TLS; 0 when it has none. */
+    /** Returns the TLS client port, or 0. */
     public int tlsPort() {
         return tlsPort;
     }
 
-    /** Its port for clients that use TLS, or for those that don't; 0 when it has none. */
+    /** Returns the TLS or the plaintext client port, or 0. */
     public int port(boolean tls) {
         return tls ? tlsPort : port;
     }
 
-    /** A port that clients can use: the one without encryption, if there is one. */
+    /** Returns the plaintext client port if there is one, otherwise the TLS port. */
     public int anyPort() {
         return port != 0 ? port : tlsPort;
     }
 
-    /** Its bus port. */
     public int busPort() {
         return busPort;
     }
 
-    /** Its announced host name, or empty. */
+    /** Returns the announced hostname, or empty. */
     public String hostname() {
         return hostname;
     }
 
-    /** The name that people gave it, or empty. */
+    /** Returns the human-readable node name, or empty. */
     public String nodename() {
         return nodename;
     }
 
-    /** Another node, or itself, tells where it is now: a link to where it was is closed. */
+    /** Sets a new address and closes the link to the old one. */
     void movedTo(String newIp, int newPort, int newTlsPort, int newBusPort) {
         ip = newIp;
         port = newPort;
@@ -293,13 +273,13 @@ public final class KnownNode extends Contact {
         closeLink();
     }
 
-    /** Says where it is, when that is known from elsewhere than from packets, and there is no link yet. */
+    /** Sets an address that was not learned from the bus. There must be no link yet. */
     public void isAt(String newIp, int newPort, int newTlsPort, int newBusPort) {
         ip(newIp);
         ports(newPort, newTlsPort, newBusPort);
     }
 
-    /** Somebody else is where it was. */
+    /** Sets NOADDR, because another node answers at this address. */
     void lostAddress() {
         ip = "";
         port = 0;
@@ -308,19 +288,17 @@ public final class KnownNode extends Contact {
         flags |= NodeFlag.NOADDR;
     }
 
-    /** Under which address it is seen. */
     void ip(String seenIp) {
         ip = seenIp;
     }
 
-    /** Where it listens. */
     void ports(int newPort, int newTlsPort, int newBusPort) {
         port = newPort;
         tlsPort = newTlsPort;
         busPort = newBusPort;
     }
 
-    /** What it is called; whether that is new. */
+    /** Sets the hostname and node name. Returns true if either changed. */
     boolean called(String newHostname, String newNodename) {
         if (hostname.equals(newHostname) && nodename.equals(newNodename)) {
             return false;
@@ -330,46 +308,42 @@ public final class KnownNode extends Contact {
         return true;
     }
 
-    // ---- what was heard of it
+    // ---- state learned from packets
 
-    /** It understands extensions of ping packets. */
     void knowsExtensions() {
         flags |= NodeFlag.EXTENSIONS;
     }
 
-    /** When this node voted for one of its replicas. */
+    /** Returns the time of the last vote for one of this master's replicas. */
     public long votedMs() {
         return votedMs;
     }
 
-    /** Remembers a vote for one of its replicas. */
     public void votedMs(long nowMs) {
         votedMs = nowMs;
     }
 
-    /** Its replication offset in bytes, as last heard. */
+    /** Returns the last reported replication offset. */
     public long offset() {
         return offset;
     }
 
-    /** Says what its replication offset is, in bytes, before anything was heard from it. */
     public void offset(long offsetBytes) {
         offset = offsetBytes;
     }
 
-    // ---- how it was met
+    // ---- handshake
 
-    /** It was sent what it had to be sent first. */
     void greeted() {
         flags &= ~NodeFlag.MEET;
     }
 
-    /** It has answered with its real id, and is what {@code role} says: a master or a replica. */
+    /** Clears HANDSHAKE and sets {@code role}, which is the master or the replica flag. */
     void introduced(int role) {
         flags = flags & ~NodeFlag.HANDSHAKE | role;
     }
 
-    /** It was so when this node's file was written. */
+    /** Applies the flags read from {@code nodes.conf}. */
     void restored(int savedFlags, long nowMs) {
         flags |= savedFlags;
         if (isFailed()) {
@@ -377,35 +351,30 @@ public final class KnownNode extends Contact {
         }
     }
 
-    // ---- whether it has failed
+    // ---- failure detection
 
-    /** This node cannot reach it. */
     void suspected() {
         flags |= NodeFlag.PFAIL;
     }
 
-    /** This node can reach it again. */
     void trusted() {
         flags &= ~NodeFlag.PFAIL;
     }
 
-    /** A majority cannot reach it. */
     void failed(long nowMs) {
         flags = flags & ~NodeFlag.PFAIL | NodeFlag.FAIL;
         failMs = nowMs;
     }
 
-    /** When a majority could not reach it. */
     long failMs() {
         return failMs;
     }
 
-    /** It has not failed any more. */
     void recovered() {
         flags &= ~NodeFlag.FAIL;
     }
 
-    /** Says that it is there again, whatever was found of it before, and has data for clients if it is a replica. */
+    /** Clears all failure flags and gives a replica a non-zero offset, so that it is listed to clients. */
     public void isBack() {
         trusted();
         recovered();

@@ -3,8 +3,8 @@ package io.clusterjar.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One bus connection to or from another node, as membership sees it; whoever moves the bytes extends it. An outbound
- * link has its node from the start, an inbound one once its sender is known.
+ * A bus connection to or from another node ({@code clusterLink}). Subclasses implement the transport. An outbound link
+ * always has a node; an inbound link has one once the sender is identified.
  */
 public abstract class Link {
     private final boolean inbound;
@@ -13,40 +13,38 @@ public abstract class Link {
     private @Nullable KnownNode node;
     private boolean closed;
 
-    /** A link that was opened at {@code createdMs}; {@code node} is null when another side opened it. */
+    /** Creates an outbound link, or an inbound link if {@code node} is null. */
     protected Link(@Nullable KnownNode node, long createdMs) {
         this.node = node;
         this.inbound = node == null;
         this.createdMs = createdMs;
     }
 
-    /** Whether another node opened it. */
     public final boolean inbound() {
         return inbound;
     }
 
-    /** Its sender is known. */
+    /** Associates an inbound link with its sender. */
     final void from(KnownNode sender) {
         node = sender;
         sender.connectedFrom(this);
     }
 
-    /** When it was opened, wall time in milliseconds. */
+    /** Returns the wall-clock time at which the link was opened. */
     public final long createdMs() {
         return createdMs;
     }
 
-    /** The node at the other side; null while an inbound link's sender is not known. */
+    /** Returns the peer, or null if the sender on an inbound link is not yet identified. */
     public final @Nullable KnownNode node() {
         return node;
     }
 
-    /** Whether it is of no use any more. */
     public final boolean closed() {
         return closed;
     }
 
-    /** Closes the link and takes it from its node. */
+    /** Closes the connection and detaches the link from its node. */
     final void close() {
         if (!closed) {
             detach();
@@ -54,7 +52,7 @@ public abstract class Link {
         }
     }
 
-    /** Takes the link from its node, for the connection is gone. */
+    /** Detaches the link from its node without closing the connection. */
     final void detach() {
         closed = true;
         KnownNode owner = node;
@@ -63,18 +61,15 @@ public abstract class Link {
         }
     }
 
-    /** Queues one packet, the first {@code length} of these bytes, which are the caller's again when this returns. */
+    /** Queues a packet. The caller may reuse the array after the call. */
     protected abstract void send(byte[] packet, int length, BusType type);
 
-    /** Closes the connection. */
     protected abstract void disconnect();
 
-    /** Bytes that were sent and have not left yet. */
+    /** Returns the number of bytes in the send buffer. */
     public abstract long queuedBytes();
 
-    /** The address of this side, without its port. */
     public abstract String localIp();
 
-    /** The address of the other side, without its port. */
     public abstract String peerIp();
 }

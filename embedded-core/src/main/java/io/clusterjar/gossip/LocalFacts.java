@@ -2,21 +2,18 @@ package io.clusterjar.gossip;
 
 import org.jspecify.annotations.Nullable;
 
-/** What membership must know of the node that it does not hold itself. */
+/** The state of the local node that {@link Membership} reads but does not own. */
 public interface LocalFacts {
-    /** The node's replication offset in bytes. */
     long replicationOffset();
 
-    /** How many keys {@code slot} holds here. */
     int keysInSlot(int slot);
 
-    /** Whether replication follows some master. */
     boolean replicating();
 
-    /** Whether a manual failover is under way here, as master or as replica. */
+    /** Returns true if this node takes part in a manual failover, as master or replica. */
     boolean manualFailover();
 
-    /** On a master: the id of the replica that asked for the manual failover, or null. */
+    /** Returns the ID of the replica that requested a manual failover from this master, or null. */
     @Nullable
     String manualFailoverReplica();
 }

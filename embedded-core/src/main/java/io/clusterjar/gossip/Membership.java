@@ -6,12 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gossip brain of one node: it keeps a link to every node, pings them, suspects those that do not answer, spreads
- * and collects suspicions, and settles who owns which slot. Events come in with the time in milliseconds; what is to be
- * done goes out through {@link GossipActions}. Used on the node's own thread.
+ * The gossip state machine of one node. It keeps a link to every peer, sends pings, detects failures and resolves slot
+ * ownership. Events carry the current time, and actions go to {@link GossipActions}. Confined to the node's thread.
  */
 public final class Membership {
-    /** How often {@link #onCron} is to be called. */
+    /** The interval between calls of {@link #onCron}. */
     public static final long CRON_PERIOD_MS = 100;
 
     private static final long MIN_HANDSHAKE_TIMEOUT_MS = 1000;
@@ -32,10 +31,9 @@ public final class Membership {
     private final ReplicaMigration migration;
     private final PacketRule packets;
     private long ticks;
-    /** What it was told to be its address when it looked last; empty for nothing. */
+    /** The value of {@code cluster-announce-ip} at the last refresh, or empty. */
     private String announcedIp = "";
 
-    /** The brain over {@code state}. */
     public Membership(
             ClusterState state,
             GossipSettings settings,
@@ -58,14 +56,13 @@ public final class Membership {
         refreshMyself();
     }
 
-    /** Packets counted by type. */
     public BusCounters counters() {
         return counters;
     }
 
     // ---- events
 
-    /** A link that {@link GossipActions#connect} opened is connected. */
+    /** Handles the establishment of a link opened by {@link GossipActions#connect}. */
     public void onConnected(Link link, long nowMs) {
         KnownNode node = link.node();
         if (link.closed() || node == null) {
@@ -77,37 +74,32 @@ public final class Membership {
         long pendingMs = node.pingSentMs();
         sender.ping(link, node.is(NodeFlag.MEET) ? BusType.MEET : BusType.PING, nowMs);
         if (pendingMs != 0) {
-            node.pinged(pendingMs); // a reconnection must not hide for how long the node has been silent
+            node.pinged(pendingMs); // a reconnect must not reset the failure detection timer
         }
         node.greeted();
     }
 
-    /** A link could not be opened, or broke. */
+    /** Handles a failed connection attempt or a broken link. */
     public void onClosed(Link link, long nowMs) {
         KnownNode node = link.node();
         boolean current = node != null && node.link() == link;
         link.detach();
         if (current && node != null && node.pingSentMs() == 0) {
-            node.pinged(nowMs); // so that silence is counted even if no ping can be sent at all
+            node.pinged(nowMs); // start failure detection even if no ping can be sent
         }
     }
 
-    /**
-     * A whole packet arrived.
-     *
-     * @return whether the link still lives
-     */
+    /** Handles a complete packet. Returns true if the link is still open. */
     public boolean onPacket(Link link, byte[] bytes, int offset, int length, long nowMs) {
         packets.handle(link, bytes, offset, length, nowMs);
         return !link.closed();
     }
 
-    /** The bytes on a link are no packets. */
     public void onGarbage(Link link) {
         link.close();
     }
 
-    /** A tenth of a second passed. */
+    /** Performs the periodic work of {@code clusterCron}. */
     public void onCron(long nowMs) {
         refreshMyself();
         String pausedFor = state.myself().isMaster() ? facts.manualFailoverReplica() : null;
@@ -134,16 +126,14 @@ public final class Membership {
         }
     }
 
-    /** Computes the state of the cluster anew. */
     public void updateHealth(long nowMs) {
         health.update(nowMs);
     }
 
     /**
-     * Begins in a cluster that was made whole, as one that has been running for a while: it need not wait to hear
-     * whether it was replaced, all know each other, and the last pongs came at different times. If all nodes greeted
-     * all others at the start, then they would all ping all others again half a node time-out later, and so on: in a
-     * cluster of a thousand, a million pings at once.
+     * Starts as a member of a converged cluster: without the start-up delay or initial pings, and with random last pong
+     * times. Otherwise all nodes would ping each other in lockstep every half node timeout, which is a million
+     * simultaneous pings with 1,000 nodes.
      */
     public void startAcquainted(long nowMs) {
         health.skipStartDelay();
@@ -156,19 +146,19 @@ public final class Membership {
         connectAll(nowMs);
     }
 
-    /** Knows {@code node} as one that has been there for a while: their first link needs no greeting. */
+    /** Treats {@code node} as an established peer whose first link needs no initial ping. */
     public void acquaint(KnownNode node, long nowMs) {
         node.knowsExtensions();
         int longestMs = (int) Math.min(settings.nodeTimeoutMs() / 2, Integer.MAX_VALUE - 1);
         node.knownFromTheStart(nowMs - random.nextInt(longestMs + 1));
     }
 
-    /** Lets a master serve as soon as it starts: it is known that nobody has replaced it. */
+    /** Lets a master serve immediately. The caller must know that it has not been failed over. */
     public void serveAtOnce() {
         health.skipStartDelay();
     }
 
-    /** This node is to say something else of itself from now on. */
+    /** Re-reads the announced address and names from the configuration. */
     public void announceAnew() {
         refreshMyself();
     }
@@ -180,7 +170,7 @@ public final class Membership {
         if (!ip.isEmpty()) {
             myself.ip(ip);
         } else if (!announcedIp.isEmpty()) {
-            myself.ip(""); // the next packet shows by which one others find it
+            myself.ip(""); // learned again from the next ping
         }
         announcedIp = ip;
         if (myself.called(settings.announcedHostname(), settings.announcedNodename())) {
@@ -189,7 +179,7 @@ public final class Membership {
         myself.noFailover(settings.replicaNoFailover());
     }
 
-    /** Opens the links that are missing. */
+    /** Opens all missing links. */
     public void connectAll(long nowMs) {
         attention.begin(state.snapshot(), settings.nodeTimeoutMs(), nowMs, true);
         connect(settings.linkSendBufferLimitBytes(), nowMs);
@@ -255,7 +245,7 @@ public final class Membership {
         return suspected;
     }
 
-    /** Looks after one node; whether it is suspected since. */
+    /** Reconnects, pings or flags one node as needed. Returns true if it was newly marked as PFAIL. */
     private boolean watch(KnownNode node, @Nullable String pausedFor, long nowMs) {
         long timeoutMs = settings.nodeTimeoutMs();
         long pingDelayMs = nowMs - node.pingSentMs();
@@ -266,7 +256,7 @@ public final class Membership {
                 && node.pingSentMs() != 0
                 && pingDelayMs > timeoutMs / 2
                 && dataDelayMs > timeoutMs / 2) {
-            link.close(); // the node may be fine and only the connection be stuck
+            link.close(); // the connection may be stuck although the node is healthy
         }
         link = node.link();
         if (link != null && node.pingSentMs() == 0 && nowMs - node.pongReceivedMs() > timeoutMs / 2) {
@@ -284,7 +274,7 @@ public final class Membership {
             node.suspected();
             trace.onSuspected(node);
             if (state.myself().isMaster() && state.size() == 1) {
-                markFailedIfAgreed(node, nowMs); // no other master will ever say the same
+                markFailedIfAgreed(node, nowMs); // there is no other master to confirm the failure
             }
             return true;
         }
@@ -311,13 +301,13 @@ public final class Membership {
         state.todo(Todo.STATE | Todo.SAVE);
     }
 
-    // ---- what commands and elections want
+    // ---- operations for commands and elections
 
     /**
-     * Begins to meet the node at an address.
+     * Starts a handshake with the node at an address.
      *
-     * @param port its client port: the one for TLS where nodes talk by it
-     * @return false when that is under way already
+     * @param port the client port; the TLS port with {@code tls-cluster}
+     * @return false if a handshake with that address is already in progress
      */
     public boolean meet(String ip, int port, int busPort, long nowMs) {
         for (KnownNode node : state.nodes()) {
@@ -332,7 +322,7 @@ public final class Membership {
         return true;
     }
 
-    /** Forgets a node, tells the others to do so, and lets it not in again for a minute. */
+    /** Removes a node and blacklists it for a minute. Pings propagate the blacklist. */
     public void forget(KnownNode node, long nowMs) {
         state.forgotten().add(node.id(), nowMs, ForgottenNodes.TTL_MS);
         state.remove(node);
@@ -344,7 +334,7 @@ public final class Membership {
         slots.replicate(master);
     }
 
-    /** Sends a message for a channel to all nodes, or to those of this node's shard. */
+    /** Broadcasts a Pub/Sub message to all nodes, or to the nodes of this shard. */
     public void publish(byte[] channel, byte[] message, boolean shard) {
         BusPacket packet = sender.packet(shard ? BusType.PUBLISHSHARD : BusType.PUBLISH);
         packet.channel = channel.clone();
@@ -353,19 +343,18 @@ public final class Membership {
         sender.broadcast(packet, node -> !shard || node.shardId().equals(own));
     }
 
-    /** Tells all nodes about this one at once. */
+    /** Broadcasts this node's configuration immediately. */
     public void announce(long nowMs) {
         sender.pong(node -> true, nowMs);
     }
 
-    /** Tells the other replicas of the same master about this one at once. */
+    /** Sends this node's state to the other replicas of its master. */
     public void announceToSiblings(long nowMs) {
         KnownNode myself = state.myself();
         sender.pong(
                 node -> node.master() != null && (node.master() == myself || node.master() == myself.master()), nowMs);
     }
 
-    /** Asks all nodes for their vote. */
     public void requestVotes(boolean force) {
         BusPacket packet = sender.packet(BusType.AUTH_REQUEST);
         if (force) {
@@ -374,12 +363,11 @@ public final class Membership {
         sender.broadcast(packet, any -> true);
     }
 
-    /** Votes for {@code candidate}. */
     public void vote(KnownNode candidate) {
         sendTo(candidate, BusType.AUTH_ACK);
     }
 
-    /** Asks the master to pause for a manual failover. */
+    /** Sends MFSTART, which asks the master to pause for a manual failover. */
     public void requestPause(KnownNode master) {
         sendTo(master, BusType.MFSTART);
     }
@@ -390,7 +378,7 @@ public final class Membership {
         }
     }
 
-    /** Takes over the slots of this node's master with {@code epoch}, as the winner of an election or by force. */
+    /** Takes over the master's slots with config epoch {@code epoch}, after an election or a takeover. */
     public void promote(long epoch, long nowMs) {
         KnownNode myself = state.myself();
         KnownNode old = myself.master();

@@ -1,28 +1,28 @@
 package io.clusterjar.gossip;
 
-/** Hears what membership found, for logs and time lines. */
+/** A listener for membership events, used for logs and the timeline. */
 public interface MembershipTrace {
-    /** A node became suspected by this node. */
+    /** Called when this node marks {@code node} as PFAIL. */
     default void onSuspected(KnownNode node) {}
 
-    /** A master started or stopped reporting {@code node} as unreachable. */
+    /** Called when a master adds or withdraws a failure report. */
     default void onFailureReport(KnownNode reporter, KnownNode node, boolean unreachable) {}
 
-    /** A node is failed. {@code byQuorum} when this node found the majority, else it was told. */
+    /** Called when a node is marked as FAIL: by this node if {@code byQuorum}, otherwise by a FAIL packet. */
     default void onFailed(KnownNode node, boolean byQuorum) {}
 
-    /** A node is neither suspected nor failed any more. */
+    /** Called when a node's PFAIL or FAIL flag is cleared. */
     default void onRecovered(KnownNode node) {}
 
-    /** The cluster came up or went down in this node's view. */
+    /** Called when {@code cluster_state} changes. */
     default void onState(boolean ok) {}
 
-    /** This node became a replica of {@code master}. */
+    /** Called when this node becomes a replica of {@code master}. */
     default void onReplicaOf(KnownNode master) {}
 
-    /** Slots went to {@code owner} with {@code epoch}. */
+    /** Called when {@code count} slots are reassigned to {@code owner}. */
     default void onSlots(KnownNode owner, int count, long epoch) {}
 
-    /** A line for the node's log. */
+    /** Writes a line to the node's log. */
     default void log(String text) {}
 }

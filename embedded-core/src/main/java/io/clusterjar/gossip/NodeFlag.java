@@ -1,33 +1,30 @@
 package io.clusterjar.gossip;
 
-/** Flags of a node as bits, with the values that they have in bus packets. */
+/** Node flag bits, with their values on the wire. */
 public final class NodeFlag {
-    /** Serves slots, or may. */
     public static final int MASTER = 1;
-    /** Replicates a master. */
     public static final int REPLICA = 2;
-    /** Suspected by this node alone. */
+    /** Unreachable from this node. */
     public static final int PFAIL = 4;
-    /** Failed, as a majority of masters found. */
+    /** Unreachable according to a majority of masters. */
     public static final int FAIL = 8;
-    /** The node itself. */
     public static final int MYSELF = 16;
-    /** Not known by its real id yet. */
+    /** The real ID is not known yet. */
     public static final int HANDSHAKE = 32;
-    /** Its address is not known. */
+    /** The address is unknown. */
     public static final int NOADDR = 64;
-    /** A MEET is to be sent to it. */
+    /** The first packet to this node must be a MEET. */
     public static final int MEET = 128;
-    /** A master that replicas of others may move to. */
+    /** A master that is eligible as a target of replica migration. */
     public static final int MIGRATE_TO = 256;
-    /** A replica that never stands for election by itself. */
+    /** A replica that never starts an automatic failover. */
     public static final int NOFAILOVER = 512;
-    /** Understands extensions of ping packets. */
+    /** Supports ping extensions. */
     public static final int EXTENSIONS = 1024;
 
     private NodeFlag() {}
 
-    /** The flags that {@code CLUSTER NODES} shows, in its order and words. */
+    /** Formats flags as in {@code CLUSTER NODES}. */
     public static String describe(int flags) {
         StringBuilder text = new StringBuilder(24);
         add(text, flags, MYSELF, "myself");

@@ -4,14 +4,11 @@ import io.clusterjar.slot.SlotSet;
 import io.clusterjar.slot.SlotSpan;
 import org.jspecify.annotations.Nullable;
 
-/** The line that describes one node, in the forms of {@code CLUSTER NODES} and of nodes.conf. */
+/** Formats the line that describes a node in {@code CLUSTER NODES} and {@code nodes.conf}. */
 public final class NodeLine {
     private NodeLine() {}
 
-    /**
-     * As {@code CLUSTER NODES} shows it, without a line end; {@code ip} and ports are those that the asking client
-     * sees.
-     */
+    /** Returns the {@code CLUSTER NODES} line, without a terminator, using the address that the client sees. */
     public static String shown(ClusterState state, KnownNode node, String ip, int port, int busPort) {
         StringBuilder line = new StringBuilder(160);
         line.append(node.id())
@@ -27,13 +24,13 @@ public final class NodeLine {
         return rest(line, state, node).toString();
     }
 
-    /** Appends it as nodes.conf has it, without a line end. */
+    /** Appends the {@code nodes.conf} line, without a terminator. */
     static void save(StringBuilder line, ClusterState state, KnownNode node) {
         begin(line, node);
         rest(line, state, node);
     }
 
-    /** Appends it as the nodes.conf of another node has it that knows the same, but has not called anybody in vain. */
+    /** Appends the line for another node's {@code nodes.conf}, without MYSELF, PFAIL or a pending ping. */
     static void saveForAnother(StringBuilder line, KnownNode node) {
         begin(line, node);
         rest(line, node, node.flags() & ~(NodeFlag.MYSELF | NodeFlag.PFAIL), 0);
@@ -43,7 +40,7 @@ public final class NodeLine {
         line.append(node.id()).append(' ').append(node.ip()).append(':').append(node.port());
         line.append('@').append(node.busPort()).append(',').append(node.hostname());
         line.append(",tls-port=").append(node.tlsPort());
-        if (!node.nodename().isEmpty() && Ids.isPlain(node.nodename())) { // any other could not be read again
+        if (!node.nodename().isEmpty() && Ids.isPlain(node.nodename())) { // other names could not be parsed back
             line.append(",nodename=").append(node.nodename());
         }
         line.append(",shard-id=").append(node.shardId());

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** nodes.conf as bytes: a line for each node, then the epochs. */
+/** Parser and formatter for {@code nodes.conf}: one line per node, followed by the epochs. */
 public final class NodesFile {
     private static final int MIN_FIELDS = 8;
     private static final int LIKELY_LINE_CHARS = 200;
@@ -28,12 +28,11 @@ public final class NodesFile {
         this.nowMs = nowMs;
     }
 
-    /** What nodes.conf shall hold. */
     public static byte[] write(ClusterState state) {
         return write(state, state.lastVoteEpoch);
     }
 
-    /** {@link #write(ClusterState)} of a node that remembers another last vote. */
+    /** Formats the file with a different {@code lastVoteEpoch}. */
     public static byte[] write(ClusterState state, long lastVoteEpoch) {
         List<KnownNode> nodes = state.nodes();
         StringBuilder text = new StringBuilder((nodes.size() + 1) * LIKELY_LINE_CHARS);
@@ -48,9 +47,7 @@ public final class NodesFile {
         return text.toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /**
-     * What a node shall hold that joins the cluster now and knows what this one knows, but for the line of its own.
-     */
+    /** Formats this node's view as the file of a joining node, without the joining node's own line. */
     public static String forNewcomer(ClusterState state) {
         StringBuilder text = new StringBuilder((state.nodes().size() + 1) * LIKELY_LINE_CHARS);
         for (KnownNode node : state.nodes()) {
@@ -63,7 +60,7 @@ public final class NodesFile {
         return text.toString();
     }
 
-    /** Adds the node to {@code state} that {@code line} describes, as nodes.conf would. */
+    /** Parses one node line and adds the node to {@code state}. */
     public static KnownNode add(ClusterState state, String line, long nowMs) {
         String[] fields = line.split(" ");
         new NodesFile(state, "", nowMs).readLine(fields);
@@ -71,10 +68,10 @@ public final class NodesFile {
     }
 
     /**
-     * Reads a nodes.conf.
+     * Parses the file.
      *
-     * @param file its name, for errors
-     * @throws NodesFileException when it cannot be understood; names the file, the line and the line's first byte
+     * @param file the name to use in error messages
+     * @throws NodesFileException if the content is invalid; the message gives the file, line and byte offset
      */
     public static ClusterState read(byte[] content, String file, long nowMs, ClusterState.SlotListener listener) {
         ClusterState state = new ClusterState("?".repeat(Ids.LENGTH), "?".repeat(Ids.LENGTH), nowMs, listener);
@@ -93,7 +90,8 @@ public final class NodesFile {
             offsetBytes = at;
             String line = new String(content, at, end - at, StandardCharsets.ISO_8859_1).strip();
             if (!line.isEmpty()) {
-                readLine(line.split(line.contains("  ") ? " +" : " ")); // a single blank needs no regular expression
+                // splitting on one space avoids a regular expression
+                readLine(line.split(line.contains("  ") ? " +" : " "));
             }
             at = end + 1;
         }
@@ -107,7 +105,7 @@ public final class NodesFile {
         state.becomeMyself(me);
         for (KnownNode node : state.nodes()) {
             if (node.shardId().isEmpty()) {
-                node.shardId(node.id()); // a stable stand-in until the node announces its shard
+                node.shardId(node.id()); // a stable placeholder until the node announces its shard
             }
         }
         for (KnownNode node : withoutShard) {
@@ -195,7 +193,7 @@ public final class NodesFile {
         }
     }
 
-    /** Of a node whose file is too old to say it; 0, where nobody is, when there is no such port. */
+    /** Returns the default bus port for old files that omit it, or 0 if that would be out of range. */
     private static int assumedBusPort(int port) {
         return port + Address.BUS_PORT_OFFSET <= Address.MAX_PORT ? port + Address.BUS_PORT_OFFSET : 0;
     }

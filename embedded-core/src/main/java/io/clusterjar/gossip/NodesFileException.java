@@ -1,6 +1,6 @@
 package io.clusterjar.gossip;
 
-/** A nodes.conf that cannot be understood: the node must not start, and leaves the file as it is. */
+/** Thrown if {@code nodes.conf} is corrupt. The node does not start and leaves the file unchanged. */
 public final class NodesFileException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -5,25 +5,23 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Slots that this node hands to others, or gets from them, key by key. */
+/** The slots that this node is migrating or importing, with their target and source nodes. */
 final class OpenSlots {
     private final Map<Integer, KnownNode> targets = new HashMap<>(4);
     private final Map<Integer, KnownNode> sources = new HashMap<>(4);
-    /** Those that are on their way, one way or the other. */
+    /** The union of the keys of both maps. */
     private final SlotSet all = new SlotSet();
 
-    /** The slots that are on their way. Not to be changed. */
+    /** Returns the migrating and importing slots. The caller must not modify the set. */
     SlotSet all() {
         return all;
     }
 
-    /** Whom this node hands {@code slot} to. */
     @Nullable
     KnownNode target(int slot) {
         return all.get(slot) ? targets.get(slot) : null;
     }
 
-    /** Whom this node gets {@code slot} from. */
     @Nullable
     KnownNode source(int slot) {
         return all.get(slot) ? sources.get(slot) : null;
@@ -50,7 +48,7 @@ final class OpenSlots {
         }
     }
 
-    /** Nothing is on its way to or from {@code node} any more. */
+    /** Clears all migrations to or from {@code node}. */
     void forget(KnownNode node) {
         for (int slot = all.next(0); slot >= 0; slot = all.next(slot + 1)) {
             if (targets.get(slot) == node) {
@@ -62,7 +60,6 @@ final class OpenSlots {
         }
     }
 
-    /** Nothing is on its way any more. */
     void clear() {
         targets.clear();
         sources.clear();

@@ -4,7 +4,7 @@ import io.clusterjar.config.Flaw;
 import io.clusterjar.time.RandomSource;
 import org.jspecify.annotations.Nullable;
 
-/** What a node does with each bus packet that it gets. */
+/** Processes received bus packets ({@code clusterProcessPacket}). */
 final class PacketRule {
     private static final long FUTURE_TOLERANCE_MS = 500;
 
@@ -62,7 +62,9 @@ final class PacketRule {
         }
     }
 
-    /** Whether its texts can be written down: what cannot would keep this node from starting again. */
+    /**
+     * Returns true if the IDs and address are safe to persist. A corrupt {@code nodes.conf} would prevent a restart.
+     */
     private static boolean isSound(BusPacket packet, @Nullable KnownNode likely) {
         return (likely != null && packet.sender.equals(likely.id()) || Ids.valid(packet.sender))
                 && (packet.master.isEmpty() || Ids.valid(packet.master))
@@ -147,7 +149,7 @@ final class PacketRule {
         sender.ping(link, BusType.PONG, nowMs);
     }
 
-    /** On an outbound link: whether the node that answered is the one that was expected. */
+    /** Completes a handshake on an outbound link, or checks the sender's ID. Returns false to discard the packet. */
     private boolean checkIdentity(Link link, BusPacket packet, @Nullable KnownNode from) {
         KnownNode bound = link.node();
         if (bound == null) {
@@ -295,7 +297,7 @@ final class PacketRule {
         if ((entry.flags() & NodeFlag.NOADDR) == 0
                 && Ids.valid(entry.id())
                 && Ids.isPlain(entry.ip())
-                && state.lookup(entry.id()) == null // or the same packet has told of it already
+                && state.lookup(entry.id()) == null // an earlier entry of this packet may have added it
                 && !state.forgotten().has(entry.id(), nowMs)) {
             int flags = entry.flags() & ~(NodeFlag.MYSELF | NodeFlag.EXTENSIONS);
             KnownNode added = state.create(entry.id(), Ids.random(random), flags, nowMs);
@@ -327,7 +329,7 @@ final class PacketRule {
         }
     }
 
-    /** A node that cannot be reached may have another address now. */
+    /** Updates the address of an unreachable node from a peer that can reach it. */
     private static void move(KnownNode node, GossipEntry entry) {
         if (!Ids.isPlain(entry.ip())) {
             return;

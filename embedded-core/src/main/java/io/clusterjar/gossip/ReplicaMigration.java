@@ -3,8 +3,8 @@ package io.clusterjar.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a replica to a master that lost its last one. All replicas decide alike without talking: the one with the
- * smallest id among the replicas of the masters that have most goes.
+ * Moves a replica to an orphaned master ({@code clusterHandleSlaveMigration}). All replicas reach the same decision
+ * without coordination: among the masters with the most replicas, the replica with the smallest ID moves.
  */
 final class ReplicaMigration {
     static final long DELAY_MS = 5000;
@@ -12,10 +12,7 @@ final class ReplicaMigration {
     private final ClusterState state;
     private final GossipSettings settings;
     private final SlotRule slots;
-    /**
-     * What {@link ClusterState#changes} was when no master was without replicas; nothing need be looked at until it is
-     * another.
-     */
+    /** The value of {@link ClusterState#changes} when no master was orphaned. The scan is skipped until it changes. */
     private long calmAt = -1;
 
     ReplicaMigration(ClusterState state, GossipSettings settings, SlotRule slots) {
@@ -24,7 +21,7 @@ final class ReplicaMigration {
         this.slots = slots;
     }
 
-    /** Called on a replica ten times a second. */
+    /** Runs on every cron tick of a replica. */
     void cron(long nowMs) {
         if (state.changes() == calmAt) {
             return;

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settles who owns a slot when nodes disagree: the claim with the greater configEpoch wins. Whoever loses its last slot
- * that way was replaced, and becomes a replica of the winner.
+ * Resolves slot claims ({@code clusterUpdateSlotsConfigWith}): the greater config epoch wins. A master that loses its
+ * last slot has been failed over, so it and its replicas become replicas of the winner.
  */
 final class SlotRule {
     private final ClusterState state;
@@ -30,7 +30,7 @@ final class SlotRule {
         this.trace = trace;
     }
 
-    /** {@code claimant}, a master, claims exactly {@code claimed} with {@code epoch}. */
+    /** Applies a master's claim to exactly the slots {@code claimed}, at config epoch {@code epoch}. */
     void claim(KnownNode claimant, long epoch, SlotSet claimed) {
         KnownNode myself = state.myself();
         if (claimant == myself) {
@@ -46,7 +46,7 @@ final class SlotRule {
             @Nullable KnownNode owner = state.owner(slot);
             if (!claimed.get(slot)) {
                 if (owner == claimant) {
-                    state.claimed(slot, false); // still served there, but not to be told to others
+                    state.claimed(slot, false); // still routed to this owner, but left out of UPDATE packets
                 }
                 continue;
             }
@@ -78,7 +78,7 @@ final class SlotRule {
         follow(claimant, epoch, claimed, current, replaced, takenFromUs, dirty);
     }
 
-    /** All but slots that surely stay as they are: claims are repeated with every packet, until they are settled. */
+    /** Returns the slots that the claim could change. Every packet repeats a claim until it is resolved. */
     private SlotSet concerned(KnownNode claimant, long epoch, SlotSet claimed) {
         SlotSet concerned = new SlotSet(claimed);
         if (!state.allAreClaimed()) {

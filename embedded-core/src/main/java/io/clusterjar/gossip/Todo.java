@@ -1,18 +1,18 @@
 package io.clusterjar.gossip;
 
-/** What a node must do at the end of its turn, as bits. */
+/** Flags for work deferred to the end of the current event, like Redis' {@code CLUSTER_TODO_*}. */
 public final class Todo {
-    /** See whether the election can go on. */
+    /** Advance the election. */
     public static final int FAILOVER = 1;
-    /** Compute the state of the cluster anew. */
+    /** Recompute {@code cluster_state}. */
     public static final int STATE = 2;
-    /** Write nodes.conf. */
+    /** Write {@code nodes.conf}. */
     public static final int SAVE = 4;
-    /** Make it survive a loss of power. */
+    /** Fsync {@code nodes.conf} when writing it. */
     public static final int FSYNC = 8;
-    /** See whether the manual failover can go on. */
+    /** Advance the manual failover. */
     public static final int MANUAL_FAILOVER = 16;
-    /** Announce a change to all nodes. */
+    /** Broadcast a pong to all nodes. */
     public static final int BROADCAST = 32;
 
     private Todo() {}

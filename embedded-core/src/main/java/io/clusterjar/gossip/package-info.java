@@ -1,6 +1,8 @@
 /**
- * Membership of the cluster: bus packets, the table of nodes and slots, suspicion and its spreading. Pure: events and
- * the time come in, packets and actions go out. Knows neither sockets, nor commands, nor elections.
+ * Cluster membership, failure detection and slot ownership. {@link io.clusterjar.gossip.Membership} is the state
+ * machine, {@link io.clusterjar.gossip.ClusterState} holds the nodes and slots, {@link io.clusterjar.gossip.BusCodec}
+ * encodes bus packets and {@link io.clusterjar.gossip.NodesFile} encodes {@code nodes.conf}. The package does no I/O
+ * and must not depend on sockets, commands or elections.
  */
 @NullMarked
 package io.clusterjar.gossip;

@@ -19,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node's clients come in: at each address of {@code bind} one door at {@code port}, and one for TLS at
- * {@code tls-port}. {@code CONFIG SET} of any of these moves them; who is connected stays. Used on the node's own
+ * A node's client listeners: for each {@code bind} address, one on {@code port} and one on {@code tls-port}.
+ * {@code CONFIG SET} of these parameters moves the listeners and keeps existing connections. Confined to the node's
  * thread.
  */
 public final class ClientDoors {
@@ -36,9 +36,9 @@ public final class ClientDoors {
     private Address address;
 
     /**
-     * A word of {@code bind}.
+     * One address in {@code bind}.
      *
-     * @param optional whether this machine may lack the address
+     * @param optional true if the address has a {@code -} prefix and may be unavailable
      */
     private record Interface(String host, boolean optional) {
         static List<Interface> of(ServerConfig config) {
@@ -58,7 +58,7 @@ public final class ClientDoors {
             return host.equals(ALL_IPV4) || host.equals(ALL_IPV6);
         }
 
-        /** Whether one of them can be reached at {@code address}. */
+        /** Returns true if one of the bind addresses covers {@code address}. */
         static boolean reach(List<Interface> all, String address) {
             for (Interface each : all) {
                 if (each.host.equals(address) || each.isAll()) {
@@ -70,12 +70,12 @@ public final class ClientDoors {
     }
 
     /**
-     * Opens the doors of a new node.
+     * Opens the listeners of a new node.
      *
-     * @param config its {@code bind}, where it leaves the node's own address out, becomes that address; its
-     *     {@code port} becomes the one that was opened, or where that is 0, its {@code tls-port}
-     * @param at where others are to reach the node; port 0 lets the network choose
-     * @throws UncheckedIOException when an address cannot be had
+     * @param config updated in place: {@code bind} becomes the node's address if it does not cover it, and
+     *     {@code port}, or {@code tls-port} if that is 0, becomes the bound port
+     * @param at the node's address; port 0 selects a free port
+     * @throws UncheckedIOException if an address cannot be bound
      */
     public ClientDoors(Net net, ServerConfig config, Address at, Engine engine) {
         this.config = config;
@@ -145,23 +145,23 @@ public final class ClientDoors {
         return new Address(first, home.port()).nearby().host();
     }
 
-    /** Where others reach the node: without TLS, if they can. */
+    /** Returns the node's address, with the plaintext port if there is one. */
     public Address address() {
         return address;
     }
 
-    /** The addresses that it listens at; the one that was bound first is the first. */
+    /** Returns the bound hosts in the order of binding. */
     List<String> hosts() {
         Entrance entrance = config.integer(ConfigKey.PORT) == 0 ? tls : plain;
         return entrance.open.keySet().stream().map(Address::host).toList();
     }
 
-    /** Who takes in those that come by {@link #address()}. */
+    /** Returns the acceptor for connections to {@link #address()}. */
     public Net.StreamAcceptor acceptor() {
         return (config.integer(ConfigKey.PORT) == 0 ? tls : plain).acceptor;
     }
 
-    /** The parameters {@code first}, with the doors where they were at the beginning. */
+    /** Returns a copy of {@code initial} with the ports and bind addresses that were first opened. */
     public ServerConfig atHome(ServerConfig first) {
         ServerConfig again = first.copy();
         atHome.forEach(again::set);
@@ -169,8 +169,8 @@ public final class ClientDoors {
     }
 
     /**
-     * Closes the listeners that {@code CONFIG SET} has moved. Restoring {@link #atHome} reopens them at their first
-     * ports.
+     * Closes the listeners that {@code CONFIG SET} has moved. Restoring {@link #atHome(ServerConfig)} reopens them on
+     * their initial ports.
      */
     public void releaseMovedPorts() {
         for (Entrance entrance : List.of(plain, tls)) {
@@ -180,7 +180,7 @@ public final class ClientDoors {
         }
     }
 
-    /** Lets nobody in any more; who is connected stays. */
+    /** Closes the listeners. Existing connections stay open. */
     public void close() {
         plain.close();
         tls.close();
@@ -201,7 +201,9 @@ public final class ClientDoors {
         return true;
     }
 
-    /** The doors are where the parameters say; or that cannot be, and the parameters go back to where the doors are. */
+    /**
+     * Updates the node's address after the listeners have moved, or rejects the configuration change if they could not.
+     */
     private void follow(boolean moved, String refusal) {
         if (!moved) {
             throw new ConfigRefused(refusal);
@@ -215,7 +217,7 @@ public final class ClientDoors {
         }
     }
 
-    /** The doors at one port, one at each address. */
+    /** The listeners on one port, one per bind address. */
     private final class Entrance {
         private final Net net;
         private final ConfigKey portKey;
@@ -231,7 +233,7 @@ public final class ClientDoors {
             this.acceptor = acceptor;
         }
 
-        /** Opens the first doors of the node, and says which port they have. */
+        /** Opens the node's first listeners and returns {@code at} with the bound port. */
         Address begin(Address at) {
             List<Interface> interfaces = new ArrayList<>(Interface.of(config));
             interfaces.sort(Comparator.comparing(Interface::optional)); // the first listener must not fail
@@ -268,7 +270,7 @@ public final class ClientDoors {
         void open(Interface at) {
             port = config.integer(portKey);
             if (at.isAll() && open.keySet().stream().anyMatch(Address::isEverywhere)) {
-                return; // the first wildcard has covered both
+                return; // the first wildcard covers both protocols
             }
             try {
                 Net.Listener listener = listenAsConfigured(new Address(at.host(), port));
@@ -290,13 +292,13 @@ public final class ClientDoors {
             addresses.forEach(at -> open.put(at, listen(at)));
         }
 
-        /** Listens where the parameters say; false when that cannot be, and all is as it was. */
+        /** Rebinds to match the configuration. On failure, restores the previous listeners and returns false. */
         boolean follow() {
             int before = port;
             int wanted = config.integer(portKey);
             Map<Address, Net.Listener> doors = new LinkedHashMap<>(open);
             if (wanted == before) {
-                close(); // an address and all addresses exclude each other
+                close(); // a specific address and a wildcard cannot share a port
             } else {
                 open.clear();
             }

@@ -10,8 +10,8 @@ import io.clusterjar.net.TlsSettings.KeyFiles;
 import java.util.List;
 
 /**
- * The parameters of TLS: while one of them asks for it, they are given to the network, at the start and after every
- * change. Files are not looked at before. Used on the node's own thread.
+ * Applies the TLS parameters to the network at start-up and after each change. No file is read until a parameter
+ * enables TLS. Confined to the node's thread.
  */
 public final class Encryption {
     private static final List<ConfigKey> SAYING_HOW = List.of(
@@ -37,7 +37,7 @@ public final class Encryption {
     private final Net net;
     private final ServerConfig config;
     private final NodeLog log;
-    /** Whether the network knows what the parameters say. */
+    /** True if the network has the current settings. */
     private boolean known;
 
     private Encryption(Net net, ServerConfig config, NodeLog log) {
@@ -47,9 +47,9 @@ public final class Encryption {
     }
 
     /**
-     * Lets the network follow the parameters.
+     * Applies the parameters now and whenever they change.
      *
-     * @throws IllegalArgumentException when they ask for TLS now and cannot have it; the message says why
+     * @throws IllegalArgumentException if TLS is enabled and its configuration is invalid
      */
     public static void begin(Net net, ServerConfig config, NodeLog log) {
         Encryption encryption = new Encryption(net, config, log);
@@ -61,7 +61,9 @@ public final class Encryption {
         }
     }
 
-    /** Gives the network what it has to know. Files are read again when {@code anew}, else only where they were not. */
+    /**
+     * Configures the network if TLS is enabled. Files that were already read are read again only with {@code reload}.
+     */
     private void apply(boolean anew) {
         boolean asked = config.integer(ConfigKey.TLS_PORT) != 0
                 || config.flag(ConfigKey.TLS_REPLICATION)
@@ -82,7 +84,7 @@ public final class Encryption {
     }
 
     private TlsSettings settings() {
-        // Without caching OpenSSL remembers nothing, and a client can still come back with a ticket; so it is here.
+        // As with OpenSSL, disabling the cache still lets clients resume with a session ticket.
         int sessions =
                 config.flag(ConfigKey.TLS_SESSION_CACHING) ? config.integer(ConfigKey.TLS_SESSION_CACHE_SIZE) : 1;
         return new TlsSettings(

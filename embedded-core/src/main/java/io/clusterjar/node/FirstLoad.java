@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node loads before it takes part in anything: what it had written down last, be it a checkpoint, a log or a file
- * that was saved. In pieces of some milliseconds, between which it answers its clients {@code LOADING}.
+ * Loads a node's checkpoint, AOF or RDB at start-up. It works in slices of a few milliseconds, between which clients
+ * get {@code LOADING}.
  */
 final class FirstLoad {
-    /** What a node loads that has not looked yet what there is. */
+    /** A placeholder that marks the node as loading before its files have been examined. */
     static final Load TO_COME = new Load() {
         @Override
         public boolean load(long bytes) {
@@ -42,9 +42,9 @@ final class FirstLoad {
         public void close() {}
     };
 
-    /** So long others wait who live on the same loop; it costs little to give them their turn. */
+    /** The time slice, which bounds the delay for other nodes on the same event loop. */
     private static final long PIECE_NS = 5_000_000;
-    /** Bytes after which it looks at the clock. */
+    /** The number of bytes loaded between clock reads. */
     private static final long STEP_BYTES = 16 * 1024;
 
     private final Engine engine;
@@ -61,12 +61,7 @@ final class FirstLoad {
     private @Nullable LoadDelay delay;
     private long delayMs;
 
-    /**
-     * Has loaded nothing yet.
-     *
-     * @param asReplica whether the node will follow a master
-     * @param lines where operators read what is loaded
-     */
+    /** Creates the loader. {@code logger} receives progress messages. */
     FirstLoad(
             Engine engine,
             Loading loading,
@@ -84,7 +79,7 @@ final class FirstLoad {
         this.lines = lines;
     }
 
-    /** Loads on for some milliseconds; whether all is there. */
+    /** Loads for one time slice. Returns true when loading and any configured delay are complete. */
     boolean load() {
         if (!load(PIECE_NS)) {
             return false;
@@ -93,17 +88,17 @@ final class FirstLoad {
         return delayMs == 0;
     }
 
-    /** As {@link Resident#loadDelayMs}. */
+    /** See {@link Resident#loadDelayMs}. */
     long delayMs() {
         return delayMs;
     }
 
-    /** Loads all that is left, without any delay. */
+    /** Loads the remainder without any delay. */
     void finish() {
         load(Long.MAX_VALUE / 2);
     }
 
-    /** All is loaded, and the node takes part from now on. */
+    /** Leaves the loading state, and starts a new AOF if the restored checkpoint has no AOF tail. */
     void end() {
         loading.first(null);
         if (restored != null && restored.tail() == null) {
@@ -178,7 +173,6 @@ final class FirstLoad {
         }
     }
 
-    /** Lets go of what it reads, wherever it is. */
     void close() {
         if (current != null) {
             current.close();
@@ -186,9 +180,9 @@ final class FirstLoad {
         }
     }
 
-    // ---- what is known of the data now
+    // ---- results
 
-    /** Their history; null when it is not known. */
+    /** Returns the replication state of the loaded data, or null if unknown. */
     @Nullable
     RdbInfo origin() {
         RdbInfo known = restored != null
@@ -197,7 +191,7 @@ final class FirstLoad {
         return known != null ? known : log.origin();
     }
 
-    /** The keys of that history that are not here, their time having come. */
+    /** Returns the keys that were skipped because they had expired. */
     List<RdbLoader.Expired> gone() {
         return saved == null ? List.of() : saved.loader().expired();
     }

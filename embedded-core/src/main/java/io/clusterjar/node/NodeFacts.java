@@ -6,20 +6,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a node sees itself and its cluster at one moment.
+ * A snapshot of a node's view of itself and its cluster.
  *
- * @param id node id, or run id in standalone mode
- * @param master whether it holds itself for a master
- * @param masterAddress whom it follows
- * @param linkUp whether it is in sync with its master
- * @param offset bytes of replication stream; -1 when nobody knows
- * @param keys keys in all databases
- * @param configEpoch its epoch
- * @param currentEpoch the greatest epoch it has seen
- * @param slots slots it owns, as ranges
- * @param clusterOk whether it says {@code cluster_state:ok}
- * @param suspected nodes flagged PFAIL, by address
- * @param failed nodes flagged FAIL, by address
+ * @param id the node ID, or the run ID in standalone mode
+ * @param linkUp true if the master link is in sync
+ * @param offset the replication offset, or -1 if unknown
+ * @param keys the number of keys in all databases
+ * @param slots the owned slots, as ranges
+ * @param clusterOk true for {@code cluster_state:ok}
+ * @param suspected the nodes marked as PFAIL
+ * @param failed the nodes marked as FAIL
  */
 public record NodeFacts(
         String id,
@@ -34,14 +30,13 @@ public record NodeFacts(
         boolean clusterOk,
         Set<Address> suspected,
         Set<Address> failed) {
-    /** As none has. */
     private static final long UNKNOWN_OFFSET = -1;
 
-    /** Of a node that has not lived yet. */
+    /** The status of a node that has never started. */
     public static final NodeFacts NONE =
             new NodeFacts("", true, Optional.empty(), false, 0, 0, 0, 0, List.of(), false, Set.of(), Set.of());
 
-    /** The same, of a node of which nobody knows how far it is. */
+    /** Returns a copy with the master link down and an unknown offset. */
     public NodeFacts withoutProgress() {
         return new NodeFacts(
                 id,

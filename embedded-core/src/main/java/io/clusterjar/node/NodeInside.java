@@ -15,9 +15,7 @@ import io.clusterjar.store.KeyEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What only those ask who watch a node of a cluster for mistakes. Used while the node stands still.
- */
+/** Access to a node's internal state, for invariants and slot migration. Use it only at a safepoint. */
 public final class NodeInside {
     private static final byte[] RESTORE = Bytes.latin1("RESTORE");
 
@@ -31,7 +29,6 @@ public final class NodeInside {
         this.cluster = cluster;
     }
 
-    /** Returns the node's current configuration. */
     public ServerConfig config() {
         return engine.config();
     }
@@ -41,40 +38,37 @@ public final class NodeInside {
         return new DryRun(engine);
     }
 
-    /** The digest of its data, as {@code DEBUG DIGEST} tells it. */
+    /** Returns the value of {@code DEBUG DIGEST}. */
     public String digest() {
         return new Digest().of(engine.databases());
     }
 
-    /** The id of the history of its data: the same for nodes whose data are the same at the same offset. */
     public String historyId() {
         return replication.historyId();
     }
 
     /**
-     * How many bytes of its stream were written in turns that have ended, and have not left for its replicas; 0 in a
-     * sound node.
+     * Returns the number of stream bytes from completed iterations not yet passed to the replicas. Anything but 0 is a
+     * bug.
      */
     public int unfedBytes() {
         return replication.unfedBytes();
     }
 
-    /** How many keys it has removed because their time had come. */
     public long expiredKeys() {
         return engine.stats().expiredKeys;
     }
 
-    /** Whether it says {@code cluster_state:ok}. */
     public boolean clusterOk() {
         return cluster == null || cluster.state().ok();
     }
 
-    /** Whether it knows a member of its cluster by that id. */
+    /** Returns true if the node table contains that ID. */
     public boolean knows(String id) {
         return cluster != null && cluster.state().lookup(id) != null;
     }
 
-    /** Returns true unless this node knows {@code other} in another role, or with another master, than it has. */
+    /** Returns false if this node has an outdated role or master for {@code other}. */
     public boolean knowsRoleOf(NodeInside other) {
         if (cluster == null || other.cluster == null) {
             return true;
@@ -88,20 +82,20 @@ public final class NodeInside {
         return master == null || known.master() == cluster.state().lookup(master.id());
     }
 
-    /** The slots that it imports or exports. */
+    /** Returns the migrating and importing slots. */
     public SlotSet openSlots() {
         return cluster == null ? new SlotSet() : cluster.state().openSlots();
     }
 
-    /** Whether it exports a slot to the node of that id. */
+    /** Returns true if the slot is migrating to the node with ID {@code target}. */
     public boolean isMigrating(int slot, String target) {
         KnownNode to = cluster == null ? null : cluster.state().migratingTo(slot);
         return to != null && to.id().equals(target);
     }
 
     /**
-     * The slots that it exports to the node of that id, where no other master of that node's shard is known: what has
-     * arrived there nobody else has.
+     * Returns the slots migrating to the node with that ID, unless its shard has another known master. Keys already
+     * moved in these slots exist only on that node.
      */
     public SlotSet slotsLeftWith(String id) {
         SlotSet left = new SlotSet();
@@ -123,18 +117,17 @@ public final class NodeInside {
         return left;
     }
 
-    /** How many keys of a slot it holds. */
     public int keysIn(int slot) {
         return engine.database(0).countInSlot(slot);
     }
 
-    /** Whether it has a key whose time has not come. */
+    /** Returns true if the key exists and has not expired. */
     public boolean has(byte[] key) {
         KeyEntry entry = engine.database(0).find(key);
         return entry != null && !entry.isExpired(engine.nowMs());
     }
 
-    /** The request by which another node gets a key as it is here; no words when its time has come. */
+    /** Returns the {@code RESTORE} command that recreates a key, or an empty array if it is missing or expired. */
     public byte[][] restoration(byte[] key) {
         KeyEntry entry = engine.database(0).find(key);
         if (entry == null || entry.isExpired(engine.nowMs())) {
@@ -144,20 +137,20 @@ public final class NodeInside {
         return new byte[][] {RESTORE, key, Bytes.latin1(Long.toString(leftMs)), DumpPayload.encode(entry.value())};
     }
 
-    /** How many slots the node of that id owns, as far as it knows. */
+    /** Returns the number of slots that the node with that ID owns, in this node's view. */
     public int slotsOf(String id) {
         KnownNode owner = cluster == null ? null : cluster.state().lookup(id);
         return owner == null ? 0 : owner.slots().count();
     }
 
-    /** Whether it hands keys over by {@code MIGRATE}, and does nothing else meanwhile. */
+    /** Returns true while a {@code MIGRATE} is in progress. */
     public boolean handsOver() {
         return cluster != null && cluster.handsOver();
     }
 
     /**
-     * Lets many orders of an operator be one turn, as pipelined ones are: what they change is written down, and others are
-     * told, when it ends by {@code false}.
+     * Starts or ends a batch of commands, like a pipeline. Saving {@code nodes.conf} and broadcasting are deferred to
+     * its end.
      */
     public void together(boolean isOneTurn) {
         if (cluster != null) {
@@ -165,27 +158,26 @@ public final class NodeInside {
         }
     }
 
-    /** Some keys of a slot. */
+    /** Returns up to {@code limit} keys of a slot. */
     public List<byte[]> someKeysIn(int slot, int most) {
         return engine.database(0).keysInSlot(slot, most);
     }
 
-    /** The last epoch that it took without asking anybody, as by a take-over or when it got a slot; 0 for none. */
+    /** Returns the last epoch taken without an election, by a takeover or a slot import, or 0. */
     public long takenEpoch() {
         return cluster == null ? 0 : cluster.state().takenEpoch();
     }
 
-    /** The epoch of its last vote. */
     public long lastVoteEpoch() {
         return cluster == null ? 0 : cluster.state().lastVoteEpoch();
     }
 
-    /** How many masters own slots, as far as it knows. */
+    /** Returns the number of masters that own slots, in this node's view. */
     public int slotOwners() {
         return count(0);
     }
 
-    /** How many masters own slots and are neither suspected nor failed, as far as it knows. */
+    /** Returns the number of masters that own slots and are not marked as PFAIL or FAIL. */
     public int reachableSlotOwners() {
         return count(NodeFlag.PFAIL | NodeFlag.FAIL);
     }
@@ -202,7 +194,7 @@ public final class NodeInside {
         return count;
     }
 
-    /** On a replica: how many siblings that may stand for election have told it of a greater offset than its own. */
+    /** Returns the number of sibling replicas that may fail over and have reported a greater offset. */
     public int siblingsAhead() {
         KnownNode master = cluster == null ? null : cluster.state().myself().master();
         int ahead = 0;

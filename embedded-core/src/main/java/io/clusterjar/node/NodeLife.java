@@ -4,46 +4,46 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** What a node can do to its own process. */
+/** The operations that a node can perform on its own process, real or simulated. */
 public interface NodeLife {
-    /** It dies at once. */
+    /** Terminates the node immediately. */
     void crash();
 
-    /** It ends after this turn, with nothing left to do. */
+    /** Terminates the node cleanly after the current iteration. */
     void exit();
 
-    /** It was told to end and lives on: its data could not be saved, or it was called off. */
+    /** Called when a shutdown fails or is aborted. */
     default void livesOn() {}
 
     /**
-     * It does nothing at all for {@code durationMs}: for the rest of this turn they have passed, and then it waits
-     * until they have.
+     * Blocks the node for {@code durationMs}. The rest of the iteration sees the advanced time, and the node then
+     * pauses until that time is reached.
      */
     void sleep(long durationMs);
 
-    /** The number of its process; 1 where it shares one with others. */
+    /** Returns the process ID, or 1 if the node shares its process. */
     default long processId() {
         return 1;
     }
 
-    /** Whether it has a process of its own, which reads files of the machine as they are named to it. */
+    /** Returns true if the node has its own process, and so resolves file names on the host file system. */
     default boolean isProcess() {
         return false;
     }
 
     /**
-     * Reads its configuration file, or that of its users; gives null when there is none (yet).
+     * Reads a configuration or ACL file. Returns null if it does not exist.
      *
-     * @throws java.io.UncheckedIOException when it cannot be read; the message ends with the system's reason
+     * @throws java.io.UncheckedIOException on failure; the message ends with the operating system's error
      */
     default byte @Nullable [] readFile(String path) {
         return null;
     }
 
     /**
-     * Replaces its configuration file, or that of its users, at once or not at all.
+     * Atomically replaces a configuration or ACL file.
      *
-     * @throws java.io.UncheckedIOException when that cannot be; the message ends with the system's reason
+     * @throws java.io.UncheckedIOException on failure; the message ends with the operating system's error
      */
     default void writeFile(String path, byte[] content) {
         throw new UncheckedIOException(new IOException("Permission denied"));

@@ -7,18 +7,9 @@ import io.clusterjar.time.Clock;
 import io.clusterjar.time.RandomSource;
 import io.clusterjar.time.Timers;
 
-/**
- * All that a node sees of the world.
- *
- * @param clock its time
- * @param timers what runs later
- * @param random its chance
- * @param net its network
- * @param disk its directory
- * @param memory what it may claim
- */
+/** The six ports through which a node reaches its environment. */
 public record NodePorts(Clock clock, Timers timers, RandomSource random, Net net, Disk disk, Memory memory) {
-    /** With memory enough. */
+    /** Creates ports without a memory limit. */
     public NodePorts(Clock clock, Timers timers, RandomSource random, Net net, Disk disk) {
         this(clock, timers, random, net, disk, Memory.PLENTY);
     }

@@ -9,7 +9,7 @@ import io.clusterjar.persistence.Disk;
 import io.clusterjar.replication.Replication;
 import org.jspecify.annotations.Nullable;
 
-/** What commands about the server ask of the node around them. */
+/** Gives server commands such as {@code DEBUG} and {@code CONFIG} access to the node's subsystems and process. */
 record NodeServer(
         NodeLife life,
         Replication replication,

@@ -52,12 +52,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Redis node put together: engine, replication, and in cluster mode its part of the cluster. A state machine
- * without threads; whoever hosts it calls {@link #endTurn()} after each batch of callbacks. Used on the node's own
- * thread, or while it stands still.
+ * One Redis node, assembled from the engine, persistence, replication and, in cluster mode, the cluster agent. It is a
+ * state machine without threads, and its host calls {@link #endTurn()} after each batch of callbacks. Use it only on
+ * the node's thread or at a safepoint.
  */
 public final class RedisNode implements RedisResident {
-    /** The commands on keys and values: they know nothing of the node. */
+    /** The data type commands, which are independent of the node. */
     private static final List<CommandGroup> DATA_COMMANDS = List.of(
             new StringCommands(),
             new HashCommands(),
@@ -79,7 +79,7 @@ public final class RedisNode implements RedisResident {
     private final Replication replication;
     private final Saving saving;
     private final AppendOnlyFile log;
-    /** Only where values may be elsewhere than on the heap. */
+    /** Null unless the node has an off-heap store. */
     private final @Nullable Checkpoints checkpoints;
 
     private final Shutdown shutdown;
@@ -87,20 +87,17 @@ public final class RedisNode implements RedisResident {
     private final @Nullable ClusterAgent cluster;
     private final Loading loading;
     private final ClusterTrace trace;
-    /** What it loads before it takes part in anything. */
     private @Nullable FirstLoad firstLoad;
 
     private boolean takesPart;
 
     /**
-     * A node that listens, but does not take part in anything before {@link #start()}.
+     * Creates a node that listens but does not replicate or gossip until {@link #start()}.
      *
-     * @param ports what it sees of the world
-     * @param config its parameters; the client port is set to the one that it listens on
-     * @param address where its clients connect; port 0 lets the network choose
-     * @param trace hears what happens to it as a member of a cluster
-     * @param life what it can do to itself
-     * @throws java.io.UncheckedIOException when a port is taken
+     * @param config the configuration; its client port is set to the bound port
+     * @param address the client address; port 0 selects a free port
+     * @param trace receives cluster events and log lines
+     * @throws java.io.UncheckedIOException if a port is in use
      */
     public RedisNode(NodePorts ports, ServerConfig config, Address address, ClusterTrace trace, NodeLife life) {
         this.config = config;
@@ -157,10 +154,10 @@ public final class RedisNode implements RedisResident {
         engine.commands().rename(config.renamed());
         commands.host(new NodeServer(life, replication, saving, log, cluster, ports.disk()));
         commands.users().load();
-        loading.first(FirstLoad.TO_COME); // before it has what was there, nobody is served, and nothing saved over that
+        loading.first(FirstLoad.TO_COME); // until the data is loaded, serve no client and do not overwrite the files
     }
 
-    /** Whatever {@code databases} says. */
+    /** Overrides {@code databases} in cluster mode. */
     private void haveOneDatabaseInACluster() {
         if (config.flag(ConfigKey.CLUSTER_ENABLED)) {
             config.set(ConfigKey.DATABASES, 1);
@@ -173,13 +170,13 @@ public final class RedisNode implements RedisResident {
         return address().withPort(port != 0 ? port : clients + Address.BUS_PORT_OFFSET);
     }
 
-    // ---- life
+    // ---- lifecycle
 
     /**
-     * Loads on what was logged or saved.
+     * Continues loading the persisted data.
      *
-     * @throws io.clusterjar.persistence.CorruptRdb when the file is damaged; the file is left as it was
-     * @throws io.clusterjar.engine.aof.CorruptAof the same of the log
+     * @throws io.clusterjar.persistence.CorruptRdb if the RDB is corrupt; the file is left unchanged
+     * @throws io.clusterjar.engine.aof.CorruptAof if the AOF is corrupt; the files are left unchanged
      */
     @Override
     public boolean load() {
@@ -200,7 +197,7 @@ public final class RedisNode implements RedisResident {
         return begun;
     }
 
-    /** Takes part: in replication, and in its cluster. As {@link #load}, if that has not loaded all. */
+    /** Finishes loading, with the exceptions of {@link #load}, then starts replication and gossip. */
     @Override
     public void start() {
         FirstLoad loaded = firstLoad();
@@ -220,7 +217,7 @@ public final class RedisNode implements RedisResident {
         }
     }
 
-    /** The end of a batch of callbacks: replicas are fed, then the replies leave. */
+    /** Sends the replication stream, then the replies. */
     @Override
     public void endTurn() {
         if (cluster != null && takesPart) {
@@ -235,9 +232,9 @@ public final class RedisNode implements RedisResident {
             scripts.finish();
             engine.endTurn();
         }
-        if (!engine.innerCalls().isSuspended()) { // else what was saved before is whole, and this is not
+        if (!engine.innerCalls().isSuspended()) { // otherwise the last save is consistent and the current data is not
             shutdown.saveAsOnSigterm();
-            if (checkpoints == null) { // which have all data at the end, too
+            if (checkpoints == null) { // a final checkpoint would already contain all data
                 log.writeFirstBase();
             }
         }
@@ -245,10 +242,10 @@ public final class RedisNode implements RedisResident {
     }
 
     /**
-     * Its process got a signal to end: ends it as {@code SHUTDOWN} does, with what {@code shutdown-on-sigterm} or
-     * {@code shutdown-on-sigint} says.
+     * Handles SIGTERM or SIGINT like {@code SHUTDOWN}, with the flags in {@code shutdown-on-sigterm} or
+     * {@code shutdown-on-sigint}.
      *
-     * @return whether it will; else the data could not be saved, and it lives on
+     * @return false if the data could not be saved and the node keeps running
      */
     public boolean onSignal(boolean interrupt) {
         return shutdown.onSignal(interrupt ? ConfigKey.SHUTDOWN_ON_SIGINT : ConfigKey.SHUTDOWN_ON_SIGTERM);
@@ -288,11 +285,11 @@ public final class RedisNode implements RedisResident {
         }
     }
 
-    // ---- what it is told from outside
+    // ---- external operations
 
     /**
-     * Forgets everything but who it is and who is connected: keys, history, role, cluster, and what was changed of
-     * {@code first}, the parameters that it began with. {@link #adopt} and {@link #start()} may follow.
+     * Resets the data, replication state, role and cluster state, and restores the {@code initial} configuration. The
+     * node ID and client connections are kept. {@link #adopt} and {@link #start()} may follow.
      */
     @Override
     public void beginAnew(ServerConfig first) {
@@ -305,9 +302,9 @@ public final class RedisNode implements RedisResident {
         shutdown.callOff();
         if (paused) {
             engine.pauses().endAll();
-            engine.endTurn(); // who waited writes among the keys that are about to go, not among the next
+            engine.endTurn(); // run paused writes now, so that they do not survive the reset
         }
-        engine.pauseCron(false); // this and the next as DEBUG may have left it
+        engine.pauseCron(false); // DEBUG may have changed this setting and the next
         engine.expiry().active(true);
         saving.beginAnew();
         log.beginAnew();
@@ -320,7 +317,7 @@ public final class RedisNode implements RedisResident {
         engine.clear();
         scripts.beginAnew();
         config.restore(doors.atHome(first));
-        saving.removeFile(); // it may have been saved under this name before it had another
+        saving.removeFile(); // a file may have been saved under the restored name
         haveOneDatabaseInACluster();
         commands.beginAnew();
     }
@@ -330,7 +327,7 @@ public final class RedisNode implements RedisResident {
         doors.releaseMovedPorts();
     }
 
-    /** Takes a place in a new cluster, before {@link #start()}. */
+    /** Becomes member {@code index} of a new cluster. Call this before {@link #start()}. */
     public void adopt(ClusterPlan plan, int index) {
         cluster().adopt(plan, index);
         if (plan.hasReplicas(index)) {
@@ -338,7 +335,7 @@ public final class RedisNode implements RedisResident {
         }
     }
 
-    /** The first replica is about to come: clients are to hear of it at once, not after a ping in ten seconds. */
+    /** Makes the offset non-zero, so that clients see the first replica without waiting ten seconds for a ping. */
     public void expectReplica() {
         replication.pingAtFirst();
     }
@@ -386,12 +383,12 @@ public final class RedisNode implements RedisResident {
         return () -> specs;
     }
 
-    /** Lets tests see the requests of its clients, and do things to them, from now on. */
+    /** Enables request faults and the journal for client connections. */
     public void watch(Watchlist wanted) {
         engine.watch(wanted, commands::libraryOf);
     }
 
-    /** The requests of clients that have no reply yet, as long as tests see requests. */
+    /** Returns the intercepted requests that have no reply yet. */
     public List<Exchange> waitingRequests() {
         return engine.waitingRequests();
     }
@@ -416,7 +413,7 @@ public final class RedisNode implements RedisResident {
     @Override
     public void inTurn(Runnable visit) {
         if (scripts.keepWaiting()) {
-            engine.innerCalls().atRetry(() -> inTurn(visit)); // that may be because a pause is over
+            engine.innerCalls().atRetry(() -> inTurn(visit)); // check again: the retry may be due to the end of a pause
         } else {
             visit.run();
         }
@@ -431,15 +428,15 @@ public final class RedisNode implements RedisResident {
         return log.promise();
     }
 
-    /** Runs a command of the node itself, which is not asked whether it may. */
+    /** Runs an internal command without permission or state checks. */
     public void carryOut(Args words) {
         engine.carryOut(0, words);
     }
 
     /**
-     * Its part in its cluster.
+     * Returns the cluster agent.
      *
-     * @throws IllegalStateException when cluster mode is off
+     * @throws IllegalStateException if cluster mode is off
      */
     public ClusterAgent cluster() {
         ClusterAgent agent = cluster;
@@ -449,7 +446,7 @@ public final class RedisNode implements RedisResident {
         return agent;
     }
 
-    // ---- how it stands
+    // ---- status
 
     @Override
     public Address address() {
@@ -519,39 +516,37 @@ public final class RedisNode implements RedisResident {
         return found;
     }
 
-    /** Its node id, or its run id in standalone mode. */
+    /** Returns the node ID, or the run ID in standalone mode. */
     public String id() {
         return cluster == null ? commands.runId() : cluster.state().myself().id();
     }
 
-    /** Whether it holds itself for a master. */
+    /** Returns true if this node is a master in its own view. */
     public boolean isMaster() {
         return cluster == null
                 ? !replication.isReplica()
                 : cluster.state().myself().isMaster();
     }
 
-    /** Whom it follows, or null. */
+    /** Returns the address of the master, or null. */
     public @Nullable Address master() {
         return replication.master();
     }
 
-    /** As {@link Replication#hasSteppedBack}. */
+    /** See {@link Replication#hasSteppedBack}. */
     public boolean hasSteppedBack() {
         return replication.hasSteppedBack();
     }
 
-    /** Whether it is in sync with its master. */
     public boolean masterLinkUp() {
         return replication.masterLinkUp();
     }
 
-    /** How many snapshots it has loaded from masters. */
+    /** Returns the number of full resyncs completed as a replica. */
     public long fullSyncs() {
         return replication.fullSyncs();
     }
 
-    /** What only watchers of mistakes ask. */
     public NodeInside inside() {
         return new NodeInside(engine, replication, cluster);
     }
@@ -561,34 +556,34 @@ public final class RedisNode implements RedisResident {
         return replication.historyId();
     }
 
-    /** Bytes of replication stream that its data are made of. */
+    /** Returns the replication offset. */
     public long offset() {
         return replication.offset();
     }
 
-    /** Its epoch, its master's when it is a replica; 0 in standalone mode. */
+    /** Returns the config epoch of this node or, for a replica, of its master; 0 in standalone mode. */
     public long configEpoch() {
         return cluster == null ? 0 : cluster.state().myself().effectiveEpoch();
     }
 
-    /** The greatest epoch that it has seen; 0 in standalone mode. */
+    /** Returns the current epoch, or 0 in standalone mode. */
     public long currentEpoch() {
         return cluster == null ? 0 : cluster.state().currentEpoch();
     }
 
-    /** Another number whenever the owner of a slot, or who is a member, changed. */
+    /** Returns a counter that changes with the node table and the slot owners. */
     public long slotGeneration() {
         return cluster == null ? 0 : cluster.state().generation();
     }
 
-    /** A copy of the slots that it holds itself for the owner of. */
+    /** Returns a copy of the slots that this node owns in its own view. */
     public SlotSet ownSlots() {
         return cluster == null
                 ? new SlotSet()
                 : new SlotSet(cluster.state().myself().slots());
     }
 
-    /** Whether {@link #ownSlots} are these. */
+    /** Returns true if {@link #ownSlots} equals {@code slots}. */
     public boolean ownsExactly(SlotSet slots) {
         return cluster == null
                 ? slots.isEmpty()
@@ -631,7 +626,8 @@ public final class RedisNode implements RedisResident {
         long digest = 1;
         for (KnownNode node : cluster.state().nodes()) {
             if (!node.slots().isEmpty()) {
-                digest += (node.id().hashCode() * 31L + 1) * node.slots().hashCode(); // whatever the order of nodes
+                // a sum is independent of node order
+                digest += (node.id().hashCode() * 31L + 1) * node.slots().hashCode();
             }
         }
         return digest;

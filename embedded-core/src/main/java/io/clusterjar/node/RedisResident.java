@@ -9,41 +9,38 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A Redis node as its deployment sees it, whether it is one of ours or a process beside this JVM. */
+/** A Redis node as its deployment sees it: an embedded node or a {@code redis-server} process. */
 public interface RedisResident extends Resident {
-    /** How it sees itself and its cluster. */
     NodeFacts facts();
 
-    /** The id of the history of its data: the same for nodes whose data are the same at the same offset. */
     String historyId();
 
-    /** Whether clients come in there, be it by TLS or without. */
+    /** Returns true if the node accepts plaintext or TLS clients at that address. */
     boolean listensAt(Address place);
 
-    /** Whether it holds itself for the owner of {@code slot}. */
     boolean owns(int slot);
 
-    /** Whom it holds for the owner of {@code slot}. */
+    /** Returns the owner of {@code slot} in this node's view. */
     Optional<Address> ownerOf(int slot);
 
-    /** Whether it imports or exports a slot. */
+    /** Returns true if any slot is migrating or importing. */
     boolean hasOpenSlots();
 
-    /** Equal for nodes that agree about the owner of every slot. */
+    /** Returns a hash that is equal for nodes that agree on the owner of every slot. */
     long slotMapDigest();
 
-    /** Whether it names every living replica of its cluster to its clients. */
+    /** Returns true if clients are shown every live replica of the cluster. */
     boolean listsReplicas();
 
-    /** Tells the nodes of its cluster how far it is, at once, if it can be made to. */
+    /** Broadcasts this node's state on the cluster bus immediately, if the implementation supports that. */
     void announce();
 
-    /** Becomes a replica of {@code master}, as REPLICAOF does. */
+    /** Starts replicating from {@code master}, like {@code REPLICAOF}. */
     void replicateFrom(Address master);
 
     /**
-     * Runs a command as for a client that may everything, but cannot wait; the reply as RESP2 bytes. What clients are
-     * promised by such a reply may not be kept yet: {@link #promise}.
+     * Runs a command with all permissions and without blocking, and returns the RESP2 reply. The write may not be
+     * durable yet; see {@link #promise}.
      */
     byte[] execute(Args words);
 
@@ -59,24 +56,24 @@ public interface RedisResident extends Resident {
         return null;
     }
 
-    /** Runs {@code visit} when a client would have his turn: at once, but where a script keeps others waiting. */
+    /** Runs {@code action} when a client would be served: immediately, unless a script is blocking the node. */
     default void inTurn(Runnable visit) {
         visit.run();
     }
 
     /**
-     * Tells, between turns, whether all lasts that has changed so far, if clients are promised that.
+     * Returns a condition that becomes true when all writes so far satisfy the fsync policy, or null if they already
+     * do. It must be evaluated between iterations.
      *
-     * @param now whether it is to last before this returns, though other nodes of the loop wait meanwhile
-     * @return null when nothing is left to wait for
+     * @param now true to fsync before returning, which blocks the other nodes on the event loop
      */
     default @Nullable BooleanSupplier promise(boolean now) {
         return null;
     }
 
     /**
-     * The commands that it knows, subcommands after their containers. They may have to be looked up first, which nobody
-     * should stand still for: the supplier is for any thread.
+     * Returns a supplier of the node's commands, with subcommands after their containers. The lookup can be slow, so
+     * the supplier may be called on any thread, outside a safepoint.
      */
     Supplier<List<CommandSpec>> commands();
 }

@@ -5,20 +5,19 @@ import io.clusterjar.config.ServerConfig;
 import io.clusterjar.net.Address;
 
 /**
- * Who lives at a place of a deployment: one server, put together. A state machine without threads, made listening;
- * whoever hosts it calls {@link #endTurn} after each batch of callbacks. Used on its own thread, or while it stands
- * still.
+ * One running server of a deployment: a Redis node, sentinel or proxy. It is a state machine without threads and
+ * listens from construction. Its host calls {@link #endTurn} after each batch of callbacks. Use it only on its own
+ * thread or at a safepoint.
  */
 public interface Resident {
-    /** Where its clients connect. */
+    /** Returns the client address. */
     Address address();
 
     /**
-     * Loads some of what was saved, for a few milliseconds. Between two calls it hears its clients, and tells them that it
-     * is loading.
+     * Loads persisted data for a few milliseconds. Between calls, clients get {@code LOADING}.
      *
-     * @return whether all is there
-     * @throws RuntimeException when something is damaged: it must not start then
+     * @return true when loading is complete
+     * @throws RuntimeException if the data is corrupt; the server must not be started
      */
     default boolean load() {
         return true;
@@ -29,22 +28,21 @@ public interface Resident {
         return 0;
     }
 
-    /** Loads what {@link #load} has left, and takes part. */
+    /** Finishes loading and starts normal operation. */
     void start();
 
-    /** The end of a batch of callbacks: what was written leaves. */
+    /** Ends an event-loop iteration and sends the pending output. */
     void endTurn();
 
-    /** Its process will end in order, as by SIGTERM: saves what is to be saved then. Its disk still works. */
+    /** Saves data for a clean shutdown, as on SIGTERM. The disk is still available. */
     void prepareToEnd();
 
     /**
-     * Its process ends in order and has done all else: leaves what is to last so that it is found at once. Nothing is asked of
-     * its data after that.
+     * Performs the last step of a clean shutdown, which makes the next start fast. The data is not accessed afterwards.
      */
     default void leaveInOrder() {}
 
-    /** Ends it in order: clients are told what they are owed, links are closed. */
+    /** Sends pending replies and closes all connections. */
     void close();
 
     /**
@@ -54,25 +52,25 @@ public interface Resident {
     default void releaseMovedPorts() {}
 
     /**
-     * Forgets everything but who it is and who is connected, and what was changed of {@code first}, the parameters that
-     * it began with. {@link #start} may follow.
+     * Resets all state except the server's identity and client connections, and restores the {@code initial}
+     * configuration. {@link #start} may follow.
      */
     void beginAnew(ServerConfig first);
 
     /**
-     * Memory ran out while it did something for somebody who came without a connection. Whether it goes on: not where
-     * that may have left a value half changed.
+     * Returns true if the server can continue after running out of memory in an in-process call. It cannot if a value
+     * may be partly modified.
      */
     default boolean survives(OutOfMemoryError error) {
         return true;
     }
 
-    /** It stands still from now on, as its process does that is stopped, or goes on. */
+    /** Called when the server is paused, as by SIGSTOP, or resumed. */
     default void standsStill(boolean still) {}
 
-    /** It is dead, however it died: what it has outside of this world must end with it. Nothing is asked of it after that. */
+    /** Releases resources outside the runtime, such as a process, however the server ended. No other call follows. */
     default void died() {}
 
-    /** A client's connection without a socket. */
+    /** Opens an in-process client connection. */
     LocalStream connectLocally();
 }

@@ -29,9 +29,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code SHUTDOWN}: ends the node in order. Its replicas get {@code shutdown-timeout} seconds to catch up, in which nobody writes;
- * then the data are saved if that is wanted, and whoever asked sees his connection end
- * (<a href="https://redis.io/docs/latest/commands/shutdown/">SHUTDOWN</a>).
+ * The <a href="https://redis.io/docs/latest/commands/shutdown/">SHUTDOWN</a> command. Writes are paused for up to
+ * {@code shutdown-timeout} seconds while the replicas catch up. The node then saves if required and exits, which closes
+ * the caller's connection without a reply.
  */
 final class Shutdown implements CommandGroup {
     private static final long CHECK_EVERY_MS = 100;
@@ -49,13 +49,10 @@ final class Shutdown implements CommandGroup {
         }
     }
 
-    /** Whether data are saved at the end. */
     private enum Save {
-        /** If there are save points. */
+        /** Save if there are save points. */
         AS_CONFIGURED,
-        /** Whatever is configured. */
         ALWAYS,
-        /** Whatever is configured. */
         NEVER
     }
 
@@ -140,10 +137,9 @@ final class Shutdown implements CommandGroup {
         };
     }
 
-    /** How far a shutdown has come. */
     private enum Step {
         ENDS,
-        /** For replicas to catch up. */
+        /** Waiting for the replicas to catch up. */
         WAITS,
         /** The data could not be saved. */
         FAILED
@@ -168,13 +164,13 @@ final class Shutdown implements CommandGroup {
     }
 
     /**
-     * The process was told to end by a signal.
+     * Starts a shutdown in response to a signal.
      *
-     * @param flags the parameter that says how
-     * @return whether it will; else the data could not be saved
+     * @param flags the parameter that holds the shutdown flags
+     * @return false if the data could not be saved
      */
     boolean onSignal(ConfigKey flags) {
-        if (engine.innerCalls().isSuspended()) { // what it has done so far is not to be saved without the rest
+        if (engine.innerCalls().isSuspended()) { // the script's partial changes must not be saved
             engine.timers().after(CHECK_EVERY_MS, () -> onSignal(flags));
             return true;
         }
@@ -183,7 +179,7 @@ final class Shutdown implements CommandGroup {
         return begin(wanted, words.contains("now"), words.contains("force")) != Step.FAILED;
     }
 
-    /** Saves the data if {@code shutdown-on-sigterm} or the save points ask for it, for a node that a test stops. */
+    /** Saves the data if {@code shutdown-on-sigterm} or the save points require it, when a test stops the node. */
     void saveAsOnSigterm() {
         List<String> flags =
                 List.of(engine.config().text(ConfigKey.SHUTDOWN_ON_SIGTERM).split(" "));
@@ -203,10 +199,10 @@ final class Shutdown implements CommandGroup {
         }
     }
 
-    /** Saves and ends the node, which happens after this turn; false when it cannot save, and was not forced. */
+    /** Saves and exits after this iteration. Returns false if saving fails and the shutdown is not forced. */
     private boolean end() {
         saving.cancel();
-        boolean wanted = !engine.isLoading() // or what is half loaded would take the place of what was saved
+        boolean wanted = !engine.isLoading() // partly loaded data must not replace the saved file
                 && (save == Save.ALWAYS
                         || save == Save.AS_CONFIGURED && engine.config().savePoints().length > 0);
         if ((!log.mayEnd() && !exitsDespite("Writing initial AOF")) || (wanted && !saveFinalSnapshot())) {
@@ -215,7 +211,7 @@ final class Shutdown implements CommandGroup {
             return false;
         }
         log.makeLast(replication.origin());
-        replication.sayLast(); // the node will not see the end of this turn
+        replication.sayLast(); // the usual flush at the end of the iteration will not run
         life.exit();
         return true;
     }
@@ -232,7 +228,7 @@ final class Shutdown implements CommandGroup {
         return forced;
     }
 
-    /** The node lives on, and whoever waits for its end hears it. */
+    /** Aborts the shutdown and replies with an error to the waiting clients. */
     private void giveUp() {
         stop();
         life.livesOn();
@@ -242,14 +238,14 @@ final class Shutdown implements CommandGroup {
         }
     }
 
-    /** The node is not to end any more. Without effect when it was not to. */
+    /** Aborts the shutdown, if one is in progress. */
     void callOff() {
         if (check != null) {
             giveUp();
         }
     }
 
-    /** Nobody asks any more. */
+    /** Cancels the timer without replying to the waiting clients. */
     void stop() {
         if (check != null) {
             check.cancel();

@@ -7,43 +7,37 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Clients that wait in {@code WAIT} or {@code WAITAOF} until enough replicas have acknowledged what they wrote. */
+/** Clients blocked in {@code WAIT} or {@code WAITAOF} until enough replicas have acknowledged their writes. */
 final class AckWaiters {
-    /** What is acknowledged. */
     enum What {
-        /** That it was applied: {@code WAIT}. */
+        /** The replica has applied the write: {@code WAIT}. */
         APPLIED,
-        /** That it is in the replica's log: {@code WAITAOF}. */
+        /** The replica has fsynced the write to its AOF: {@code WAITAOF}. */
         LOGGED
     }
 
-    /** What a client hears that wants this node to log, which it does not. */
     static final String NO_LOG = "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.";
 
     private record Waiter(Connection client, long offset, boolean here, long replicas, What what) {}
 
     private final Replication replication;
-    /** In the order in which they came. */
+    /** In order of arrival. */
     private final Map<Connection, Waiter> waiting = new LinkedHashMap<>();
 
     AckWaiters(Replication replication) {
         this.replication = replication;
     }
 
-    /**
-     * The client waits for {@code replicas} acknowledgements of {@code offset}, and if {@code here} for this node's own
-     * log, until {@link #remove}.
-     */
+    /** Registers a client that waits for {@code replicas} acknowledgements and, if {@code local}, for the local AOF. */
     void add(Connection client, long offset, boolean here, long replicas, What what) {
         waiting.put(client, new Waiter(client, offset, here, replicas, what));
     }
 
-    /** The client waits no longer: it was answered, or is gone. */
     void remove(Connection client) {
         waiting.remove(client);
     }
 
-    /** Writes the reply as things stand. */
+    /** Writes the reply with the current counts. */
     void answer(RespWriter out, long offset, What what) {
         if (what == What.LOGGED) {
             out.array(2);
@@ -56,19 +50,17 @@ final class AckWaiters {
         return replication.loggedOffset() >= offset;
     }
 
-    /** Whether nobody has to wait for that. */
     boolean isReached(long offset, boolean here, long replicas, What what) {
         return acknowledged(offset, what) >= replicas && (!here || isLogged(offset));
     }
 
-    /** How many replicas have acknowledged {@code offset}. */
     int acknowledged(long offset, What what) {
         return what == What.LOGGED
                 ? replication.replicas().logged(offset)
                 : replication.replicas().acknowledged(offset);
     }
 
-    /** An acknowledgement came in. */
+    /** Unblocks the clients whose condition is now met. */
     void check() {
         if (waiting.isEmpty()) {
             return;

@@ -3,19 +3,18 @@ package io.clusterjar.replication;
 import io.clusterjar.net.Stream;
 
 /**
- * The last bytes of the replication stream, kept so that a replica that lost its link can go on where it stopped.
+ * The replication backlog: the most recent bytes of the stream, kept for partial resynchronisation.
  *
- * <p>A ring of fixed size, or of what there is memory for: then it reaches less far back. Offsets count the bytes of the stream from 1; the byte after the last has {@link
- * #endOffset()}.
+ * <p>A ring buffer that grows on demand to the configured size, or stays smaller if memory runs out. Offsets start at
+ * 1, and {@link #endOffset()} is the offset of the next byte.
  */
 class Backlog {
-    /** The least size, as in Redis. */
+    /** The minimum size, as in Redis. */
     static final int MIN_SIZE_BYTES = 16 * 1024;
-    /** Storage is taken as it is needed, from this size on. */
     private static final int FIRST_CAPACITY_BYTES = 4 * 1024;
 
     private final int sizeBytes;
-    /** How far the ring grows: to {@link #sizeBytes}, unless memory ran out on the way. */
+    /** The maximum capacity: {@link #sizeBytes}, unless an allocation has failed. */
     private int limitBytes;
 
     private byte[] ring;
@@ -24,10 +23,8 @@ class Backlog {
     private long endOffset;
 
     /**
-     * An empty backlog.
-     *
-     * @param sizeBytes how much it keeps; at least {@link #MIN_SIZE_BYTES} is used
-     * @param endOffset offset that the next byte gets
+     * Creates an empty backlog of at least {@link #MIN_SIZE_BYTES}, whose first byte will have offset
+     * {@code endOffset}.
      */
     Backlog(long sizeBytes, long endOffset) {
         this.sizeBytes = (int) Math.min(Integer.MAX_VALUE - 64, Math.max(MIN_SIZE_BYTES, sizeBytes));
@@ -36,7 +33,7 @@ class Backlog {
         this.endOffset = endOffset;
     }
 
-    /** A backlog of another size with the same newest bytes. */
+    /** Returns a backlog of another size that holds the newest bytes of this one. */
     Backlog resized(long newSizeBytes) {
         Backlog other = new Backlog(newSizeBytes, firstOffset());
         read(firstOffset(), other::append);
@@ -59,7 +56,7 @@ class Backlog {
         historyBytes = (int) Math.min(ring.length, (long) historyBytes + Math.min(length, limitBytes));
     }
 
-    /** As long as the ring is not at its full size it is a plain array that begins at 0. */
+    /** Grows the ring. Until it reaches full size, its content starts at index 0. */
     private void grow(int more) {
         if (ring.length == limitBytes || ring.length - historyBytes >= more) {
             return;
@@ -69,7 +66,7 @@ class Backlog {
         try {
             larger = room((int) Math.min(limitBytes, wanted));
         } catch (OutOfMemoryError e) {
-            limitBytes = ring.length; // a replica that comes back late needs everything: no reason for a node to end
+            limitBytes = ring.length; // not fatal: a lagging replica just needs a full resync
             return;
         }
         // not full yet, so nothing has wrapped
@@ -78,42 +75,39 @@ class Backlog {
         next = historyBytes % ring.length;
     }
 
-    /** Room for a larger ring; tests have none. */
+    /** Allocates a larger ring. Tests override this to simulate an allocation failure. */
     byte[] room(int lengthBytes) {
         return new byte[lengthBytes];
     }
 
-    /** Offset of the oldest byte kept. */
     long firstOffset() {
         return endOffset - historyBytes;
     }
 
-    /** Offset that the next byte will get. */
     long endOffset() {
         return endOffset;
     }
 
-    /** Bytes kept. */
+    /** Returns the number of bytes held. */
     int historyBytes() {
         return historyBytes;
     }
 
-    /** Bytes it may keep. */
+    /** Returns the configured size. */
     int sizeBytes() {
         return sizeBytes;
     }
 
-    /** Whether a replica that asks for {@code offset} next can be served. */
+    /** Returns true if a partial resync can start at {@code offset}. */
     boolean covers(long offset) {
         return offset >= firstOffset() && offset <= endOffset;
     }
 
-    /** Sends everything from {@code offset} on. */
     void sendFrom(long offset, Stream to) {
         read(offset, to::write);
     }
 
-    /** Gives everything from {@code offset} on to {@code sink}, in at most two pieces. */
+    /** Passes all bytes from {@code offset} onwards to {@code sink}, in at most two chunks. */
     void read(long offset, Sink sink) {
         int rest = (int) (endOffset - offset);
         int at = next - rest;
@@ -128,7 +122,7 @@ class Backlog {
         }
     }
 
-    /** Takes bytes; the array is not its own. */
+    /** A consumer of bytes, which must not retain the array. */
     interface Sink {
         void accept(byte[] bytes, int offset, int length);
     }

@@ -4,15 +4,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Which replicas, by address, left when they had a snapshot to load, and how often in a row. So does Redis 7.0, which refuses the
- * format of 7.2 and says so in its own log only. Whoever leaves twice is offered the older format, and then both in turn.
+ * Counts, per replica address, consecutive disconnections after receiving an RDB. Redis 7.0 behaves this way: it
+ * rejects the 7.2 format and reports that only in its own log. After two failures the replica gets the 7.0 format, and
+ * then the formats alternate.
  */
 final class FailedSnapshots {
     private static final int MAX_REPLICAS = 1000;
 
     private final Map<String, Integer> failures = new LinkedHashMap<>();
 
-    /** A replica is gone; {@code loaded} says whether it has ever been heard since it got a snapshot. */
+    /** Records a disconnection. {@code loaded} is true if the replica acknowledged after receiving the RDB. */
     void left(String replica, boolean loaded) {
         if (loaded) {
             failures.remove(replica);
@@ -24,7 +25,7 @@ final class FailedSnapshots {
         }
     }
 
-    /** Whether a replica is to get a snapshot that Redis 7.0 can read. */
+    /** Returns true if the next RDB for this replica should have the Redis 7.0 format. */
     boolean wantsFor70(String replica) {
         int count = failures.getOrDefault(replica, 0);
         return count > 0 && count % 2 == 0;

@@ -10,22 +10,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code FAILOVER}: a master hands its role to one of its replicas. Clients do not write while the replica catches up; then the master becomes its replica,
- * and says so in its first request, at which the other becomes master. While the other
- * cannot be reached it is tried again, until somebody says {@code FAILOVER ABORT}
- * (<a href="https://redis.io/docs/latest/commands/failover/">FAILOVER</a>).
+ * The <a href="https://redis.io/docs/latest/commands/failover/">FAILOVER</a> command, which swaps a master with one of
+ * its replicas. Writes are paused until the replica catches up. The master then demotes itself and sends {@code PSYNC
+ * ... FAILOVER}, which promotes the target. An unreachable target is retried until {@code FAILOVER ABORT}.
  */
 final class Failover {
-    /** So often it is looked whether time is up, and a replica is tried again that cannot be reached. */
+    /** The interval between timeout checks, and between attempts to reach the target. */
     static final long PERIOD_MS = 100;
 
-    /** How far it is. */
     enum State {
-        /** None is in progress. */
         NONE("no-failover"),
-        /** The replica is to catch up. */
+        /** Waiting for a replica to catch up. */
         WAITS("waiting-for-sync"),
-        /** This node asks the other to take over. */
+        /** This node has demoted itself and is asking the target to take over. */
         RUNS("failover-in-progress");
 
         private final String label;
@@ -34,7 +31,7 @@ final class Failover {
             this.label = label;
         }
 
-        /** As {@code INFO} prints it. */
+        /** Returns the name used in {@code INFO}. */
         String label() {
             return label;
         }
@@ -44,7 +41,7 @@ final class Failover {
     private State state = State.NONE;
     private @Nullable Address target;
     private boolean forced;
-    private long endMs; // 0 for none
+    private long endMs; // 0 for no timeout
 
     Failover(Replication replication) {
         this.replication = replication;
@@ -54,7 +51,11 @@ final class Failover {
         return state;
     }
 
-    /** Carries out what a client says; {@link CommandError} when that cannot be. */
+    /**
+     * Parses and executes the command.
+     *
+     * @throws CommandError if the arguments or the node's state do not allow it
+     */
     void order(EngineCall call) {
         Args args = call.args();
         if (args.count() == 2 && args.is(1, "abort")) {
@@ -127,7 +128,7 @@ final class Failover {
         watch();
     }
 
-    /** Clients are not to wait for the cron, which comes once a second. */
+    /** Polls faster than the one-second replication cron, because clients are paused. */
     private void watch() {
         replication.engine().timers().after(PERIOD_MS, () -> {
             check();
@@ -146,7 +147,7 @@ final class Failover {
         return null;
     }
 
-    /** Looks whether a replica has caught up, or time is up. */
+    /** Demotes this node if a replica has caught up, and handles the timeout. */
     void check() {
         if (state != State.WAITS) {
             return;
@@ -180,14 +181,14 @@ final class Failover {
         return null;
     }
 
-    /** The other has taken over. */
+    /** Ends the failover after the target has taken over. */
     void succeeded() {
         if (state == State.RUNS) {
             end();
         }
     }
 
-    /** This node stays master, or becomes it again. */
+    /** Aborts the failover, and restores the master role if necessary. */
     void abort(String why) {
         if (state == State.NONE) {
             return;

@@ -5,7 +5,7 @@ import io.clusterjar.persistence.Spool;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A snapshot that comes in from a master: as long as it was announced, or up to the mark that was. */
+/** An RDB being received from a master, delimited by its announced length or by an EOF mark. */
 final class Incoming implements AutoCloseable {
     private static final String MARKED = "$EOF:";
     private static final int MARK_BYTES = 40;
@@ -13,7 +13,7 @@ final class Incoming implements AutoCloseable {
     private final Spool spool;
     private final long lengthBytes;
     private final byte[] mark;
-    /** The last bytes that came, which may be the mark. */
+    /** The last bytes received, held back because they may be the EOF mark. */
     private final byte[] tail;
 
     private int tailBytes;
@@ -27,9 +27,9 @@ final class Incoming implements AutoCloseable {
     }
 
     /**
-     * What {@code line} announces.
+     * Creates a receiver from the header line of the transfer.
      *
-     * @throws NumberFormatException when that is no snapshot
+     * @throws NumberFormatException if the line is not a valid header
      */
     static Incoming announced(String line, Spool spool) {
         if (line.startsWith(MARKED) && line.length() >= MARKED.length() + MARK_BYTES) {
@@ -43,27 +43,25 @@ final class Incoming implements AutoCloseable {
         return new Incoming(spool, length, new byte[0]);
     }
 
-    /** Whether a mark ends it, not its length. */
     boolean isMarked() {
         return mark.length > 0;
     }
 
-    /** Its length, 0 when the master did not say. */
+    /** Returns the announced length, or 0 with an EOF mark. */
     long lengthBytes() {
         return lengthBytes;
     }
 
-    /** How much has come. */
     long receivedBytes() {
         return receivedBytes;
     }
 
     /**
-     * Takes bytes.
+     * Consumes received bytes.
      *
-     * @return how many of them belong to it. After a mark the master waits for an acknowledgement, so nothing can
-     *     follow it in the same bytes
-     * @throws java.io.UncheckedIOException when there is no room for them
+     * @return the number of bytes that belong to the RDB. With an EOF mark this is all of them, because the master then
+     *     waits for an acknowledgement
+     * @throws java.io.UncheckedIOException if the bytes cannot be stored
      */
     int receive(byte[] bytes, int offset, int length) {
         int count = isMarked() ? length : (int) Math.min(length, lengthBytes - receivedBytes);
@@ -72,7 +70,7 @@ final class Incoming implements AutoCloseable {
             spool.write(bytes, offset, count);
             return count;
         }
-        int known = Math.max(0, tailBytes + count - MARK_BYTES); // bytes that cannot belong to the mark any more
+        int known = Math.max(0, tailBytes + count - MARK_BYTES); // bytes that can no longer be part of the mark
         int fromTail = Math.min(known, tailBytes);
         spool.write(tail, 0, fromTail);
         spool.write(bytes, offset, known - fromTail);
@@ -84,19 +82,17 @@ final class Incoming implements AutoCloseable {
         return count;
     }
 
-    /** Whether all of it is here. */
     boolean isComplete() {
         return isMarked() ? tailBytes == MARK_BYTES && Arrays.equals(tail, mark) : receivedBytes == lengthBytes;
     }
 
-    /** All of it, which can be read once. */
+    /** Returns the complete RDB, which can be read once. */
     Source take() {
         Source all = spool.open();
         spool.close();
         return all;
     }
 
-    /** Forgets what came. */
     @Override
     public void close() {
         spool.close();

@@ -26,29 +26,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's link to its master, from the first PING to the stream of commands.
+ * A replica's connection to its master, from the handshake through the RDB transfer to the command stream.
  *
- * <p>One object is one attempt: when the link is lost, {@link Owner} makes another. The order of the handshake and what
- * is done about each reply are those of Redis' replication protocol.
+ * <p>An instance covers one connection attempt; {@link Owner} creates a new one after a failure. The handshake follows
+ * Redis' {@code syncWithMaster}.
  */
 final class MasterLink implements StreamHandler {
-    /** Longest line of the handshake. */
+    /** The maximum length of a handshake reply. */
     static final int MAX_LINE_BYTES = 1024;
 
-    /** Start of the reason for a link that ended because the master rejected {@code AUTH}. */
+    /** The prefix of the failure reason when the master rejects {@code AUTH}. */
     static final String AUTH_FAILED = "Unable to AUTH to MASTER: ";
 
-    /** What the link is about. */
     enum State {
-        /** The stream is being opened. */
         CONNECTING("connecting"),
-        /** PING, AUTH, REPLCONF, PSYNC: one line each. */
+        /** Exchanging PING, AUTH, REPLCONF and PSYNC. */
         HANDSHAKE("handshake"),
-        /** The snapshot is on its way. */
+        /** Receiving or loading the RDB. */
         TRANSFER("sync"),
-        /** In sync: commands come in. */
         CONNECTED("connected"),
-        /** Over. */
         CLOSED("connect");
 
         private final String label;
@@ -57,78 +53,73 @@ final class MasterLink implements StreamHandler {
             this.label = label;
         }
 
-        /** As {@code ROLE} prints it. */
+        /** Returns the name used in {@code ROLE}. */
         String label() {
             return label;
         }
     }
 
-    /** What the link needs to know of its node, and whom it tells what happened. */
+    /** The node's side of the link: supplies its replication state and receives link events. */
     interface Owner {
-        /** The node's parameters. */
         ServerConfig config();
 
-        /** Whether the master is asked to take over the role from this node. */
+        /** Returns true if {@code PSYNC} should include {@code FAILOVER}. */
         default boolean handsOver() {
             return false;
         }
 
-        /** {@code PSYNC}'s first argument: the history to continue, or {@code ?}. */
+        /** Returns the replication ID for {@code PSYNC}, or {@code ?}. */
         String historyId();
 
-        /** {@code PSYNC}'s second argument: the next offset wanted, or -1. */
+        /** Returns the offset for {@code PSYNC}, or -1. */
         long nextOffset();
 
-        /** The master goes on where this node stopped. {@code newId} is null when its history has kept its name. */
+        /** Called on {@code +CONTINUE}. {@code newId} is null if the reply has no replication ID. */
         void onContinue(@Nullable String newId);
 
-        /** The link is in sync, after a partial or a full resynchronization. */
+        /** Called when the link is in sync, after a partial or full resync. */
         default void onConnected() {}
 
-        /** A snapshot will come; until it is here, the data are those of before. */
+        /** Called when a full resync starts. The old data remains until the RDB has arrived. */
         void onFullSynchronisation();
 
-        /** A place for a snapshot that will come. */
         Spool spool();
 
         /**
-         * The snapshot is here, to be loaded and closed.
+         * Loads and closes a received RDB.
          *
-         * @param id null when the master is too old to have one
-         * @param whenLoaded is told, at once or later, whether it could be loaded
+         * @param id the replication ID, or null if the master does not support {@code PSYNC}
+         * @param whenLoaded receives the result, possibly before this method returns
          */
         void onSnapshot(Source rdb, @Nullable String id, long offset, Loaded whenLoaded);
 
-        /** So much has come meanwhile that the snapshot is to be loaded to its end before this returns. */
+        /** Finishes loading synchronously, because too much of the stream has been buffered. */
         void finishLoading();
 
-        /** Commands of the stream came in. */
+        /** Applies bytes of the replication stream. */
         void onCommands(byte[] bytes, int offset, int length);
 
-        /** Whether some of them wait for a script to end: they would be gone with the link. */
+        /** Returns true if received commands are waiting for a script to end. Closing the link would discard them. */
         boolean holdsCommands();
 
         /** The link is lost. {@code why} is a log line, or empty if there is nothing to add. */
         void onLost(String why);
 
-        /** There was no memory in the midst of something: waits a while for some. */
+        /** Waits briefly for free memory after an {@link OutOfMemoryError}. */
         default void awaitMemory() {}
 
-        /** The node's log. */
         NodeLog log();
 
-        /** Wall time. */
         long nowMs();
     }
 
-    /** Hears whether a snapshot could be loaded. */
     @FunctionalInterface
     interface Loaded {
         void onLoaded(boolean successfully);
     }
 
     private static final int MARK_BYTES = 40;
-    /** So much of the stream waits in memory while the snapshot is loaded; more has to wait at the master. */
+    /** The maximum amount of the stream that is buffered while the RDB loads. The rest waits at the master. */
     private static final int MAX_HELD_BYTES = 1 << 20;
 
     private static final byte[] SIGN = {'\n'};
@@ -136,7 +127,7 @@ final class MasterLink implements StreamHandler {
     private final Owner owner;
     private final Address master;
     private final Stream stream;
-    /** Talks until PSYNC is answered. */
+    /** Handles requests and replies until {@code PSYNC} is answered. */
     private final RespLink talk;
 
     private final StringBuilder line = new StringBuilder();
@@ -149,11 +140,11 @@ final class MasterLink implements StreamHandler {
     private boolean wasConnected;
     private boolean plainSync;
     private boolean loading;
-    /** Length of the snapshot that is being loaded. */
+    /** The length of the RDB being loaded. */
     private long loadedBytes;
-    /** What came while the snapshot was loaded. */
+    /** Stream bytes received while the RDB loads. */
     private final RespWriter held = new RespWriter();
-    /** Why the master was gone while the snapshot was loaded, or commands waited. */
+    /** The reason for a disconnection that is deferred until the RDB and pending commands are applied. */
     private @Nullable String lostMeanwhile;
 
     MasterLink(Owner owner, Net net, Address master) {
@@ -182,42 +173,39 @@ final class MasterLink implements StreamHandler {
         return lastIoMs;
     }
 
-    /** Bytes of the snapshot that came in so far. */
     long receivedBytes() {
         return incoming == null ? loadedBytes : incoming.receivedBytes();
     }
 
-    /** Length of the snapshot, 0 when the master did not say. */
+    /** Returns the length of the RDB, or 0 if it is not known yet. */
     long snapshotBytes() {
         return incoming == null ? loadedBytes : incoming.lengthBytes();
     }
 
-    /** Whether the master wants to hear how far this node is: one that only knows SYNC does not. */
+    /** Returns false for a master that supports only {@code SYNC}, and so no {@code REPLCONF ACK}. */
     boolean wantsAcks() {
         return !plainSync;
     }
 
-    /** Whether the master was asked for its stream, and so to take over where that is wanted. */
+    /** Returns true once {@code PSYNC} has been sent. */
     boolean hasAsked() {
         return hasAsked;
     }
 
-    /** Whether it has ever been in sync. */
+    /** Returns true if this link has ever been in sync. */
     boolean wasConnected() {
         return wasConnected;
     }
 
-    /** Whether the snapshot is being loaded. */
     boolean isLoading() {
         return loading;
     }
 
-    /** Says that this node lives, while it has nothing else to say. */
+    /** Sends a newline, which keeps the master from timing out. */
     void sendSign() {
         stream.write(SIGN, 0, SIGN.length);
     }
 
-    /** Sends a command to the master. */
     void send(String... words) {
         RespWriter out = new RespWriter();
         command(out, words);
@@ -231,7 +219,7 @@ final class MasterLink implements StreamHandler {
         }
     }
 
-    /** Ends the link from this side; the owner hears nothing. */
+    /** Closes the link without notifying the owner. */
     void close() {
         ended();
         stream.close();
@@ -247,7 +235,7 @@ final class MasterLink implements StreamHandler {
         }
     }
 
-    /** Gives up the link as if it had been lost. */
+    /** Closes the link and reports it to the owner as lost. */
     void drop(String why) {
         if (state != State.CLOSED) {
             ended();
@@ -272,7 +260,7 @@ final class MasterLink implements StreamHandler {
     public void onClose(Stream closed, CloseCause cause) {
         String why = loading ? "" : MasterLinkLog.closed(state, cause);
         if (loading || owner.holdsCommands()) {
-            lostMeanwhile = why; // with what is here already, the next link can go on where this one ended
+            lostMeanwhile = why; // apply what has arrived first, so that the next link can resync partially
         } else if (state != State.CLOSED) {
             ended();
             owner.onLost(why);
@@ -296,7 +284,7 @@ final class MasterLink implements StreamHandler {
         }
     }
 
-    /** Takes bytes that come before the stream of commands; how many were used. */
+    /** Consumes bytes that precede the command stream and returns their number. */
     private int begin(Stream from, byte[] bytes, int at, int end) {
         if (loading) {
             hold(bytes, at, end - at);
@@ -309,10 +297,10 @@ final class MasterLink implements StreamHandler {
         return end - at;
     }
 
-    /** As long as no command has come, another attempt makes up for it. */
+    /** Drops the link if no command has been applied yet, because a new attempt is then safe. */
     private void starved(OutOfMemoryError error) {
         if (state == State.CONNECTED) {
-            throw error; // a command has come, and a value may be half changed
+            throw error; // a command may have left a value partly modified
         }
         owner.awaitMemory();
         drop("out of memory during the handshake with master " + master);
@@ -326,7 +314,7 @@ final class MasterLink implements StreamHandler {
         }
     }
 
-    /** Takes bytes up to a line's end; how many were used. */
+    /** Consumes bytes up to the end of a line and returns their number. */
     private int readLine(byte[] bytes, int from, int end) {
         for (int at = from; at < end; at++) {
             if (bytes[at] != '\n') {
@@ -342,7 +330,7 @@ final class MasterLink implements StreamHandler {
             }
             String text = line.toString();
             line.setLength(0);
-            if (!text.isEmpty()) { // an empty line only says that the master is alive
+            if (!text.isEmpty()) { // an empty line is a keepalive
                 onSnapshotHead(text);
             }
             return at + 1 - from;
@@ -350,7 +338,7 @@ final class MasterLink implements StreamHandler {
         return end - from;
     }
 
-    // ---- the handshake
+    // ---- handshake
 
     private void ask(Consumer<RespValue> answer, String... words) {
         talk.submit(new RespLink.Request() {
@@ -385,7 +373,7 @@ final class MasterLink implements StreamHandler {
             String[] words = user.isEmpty() ? new String[] {"AUTH", password} : new String[] {"AUTH", user, password};
             ask(this::onAuthReply, words);
         }
-        // An error to one of these comes from an old master that does not know the option.
+        // Errors are ignored: an old master may not know these options.
         ask(option -> {}, "REPLCONF", "listening-port", Integer.toString(announcedPort()));
         String ip = owner.config().text(ConfigKey.REPLICA_ANNOUNCE_IP);
         if (!ip.isEmpty()) {
@@ -540,7 +528,7 @@ final class MasterLink implements StreamHandler {
         loading = false;
         lastIoMs = owner.nowMs();
         if (!successfully) {
-            drop(""); // the owner has logged why
+            drop(""); // the owner has logged the reason
             return;
         }
         state = State.CONNECTED;
@@ -556,7 +544,7 @@ final class MasterLink implements StreamHandler {
         endIfLost();
     }
 
-    /** Ends if the stream has ended, once all that came by it is done. */
+    /** Completes a deferred disconnection once all received commands have been applied. */
     void endIfLost() {
         String why = lostMeanwhile;
         if (why != null && !owner.holdsCommands()) {
@@ -564,7 +552,7 @@ final class MasterLink implements StreamHandler {
         }
     }
 
-    /** The conversation ends with the stream, which this hears of itself. */
+    /** Handshake callbacks. {@code onEnd} is empty because the link receives the stream's close event directly. */
     private final class Talk implements RespLink.Owner {
         @Override
         public void onEnd(CloseCause cause) {}

@@ -5,7 +5,7 @@ import io.clusterjar.net.Address;
 import io.clusterjar.net.CloseCause;
 import org.jspecify.annotations.Nullable;
 
-/** The log lines of a replica about the link to its master, in Redis' wording. */
+/** A replica's log messages about its master link, in Redis' wording. */
 final class MasterLinkLog {
     private final Engine engine;
     /** The last authentication failure since the link was in sync. */
@@ -15,7 +15,7 @@ final class MasterLinkLog {
         this.engine = engine;
     }
 
-    /** Returns why a link failed that was closed in {@code state}. Empty if the link was in sync. */
+    /** Returns the failure reason for a link that closed in {@code state}, or empty if it was in sync. */
     static String closed(MasterLink.State state, CloseCause cause) {
         String reason =
                 switch (cause) {
@@ -32,7 +32,7 @@ final class MasterLinkLog {
         };
     }
 
-    /** Returns why a link failed that exceeded {@code repl-timeout} in {@code state}. */
+    /** Returns the failure reason for a link that exceeded {@code repl-timeout} in {@code state}. */
     static String timedOut(MasterLink.State state) {
         return switch (state) {
             case CONNECTING, HANDSHAKE -> "Timeout connecting to the MASTER...";

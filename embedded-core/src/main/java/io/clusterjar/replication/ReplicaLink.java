@@ -8,19 +8,17 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A master's view of one of its replicas: where it stands and what it has acknowledged. */
+/** A master's state for one replica: its capabilities, synchronisation state and acknowledged offsets. */
 final class ReplicaLink {
-    /** How far the replica is. */
     enum State {
-        /** REPLCONF came, PSYNC did not yet. */
+        /** {@code REPLCONF} has been received, but not {@code PSYNC}. */
         ANNOUNCED("wait_bgsave"),
-        /** Waits for a snapshot to be started. */
+        /** Waiting for a snapshot to start. */
         WAITS("wait_bgsave"),
-        /** A snapshot is being written for it; what changes meanwhile is kept. */
+        /** The snapshot is being written, and the stream is buffered. */
         SNAPSHOT("wait_bgsave"),
-        /** The snapshot is on its way or not yet confirmed; what is written meanwhile is kept. */
+        /** The RDB is being sent or is not yet acknowledged, and the stream is buffered. */
         TRANSFER("send_bulk"),
-        /** Gets the stream as it is written. */
         ONLINE("online");
 
         private final String label;
@@ -29,7 +27,7 @@ final class ReplicaLink {
             this.label = label;
         }
 
-        /** As {@code INFO} prints it. */
+        /** Returns the name used in {@code INFO}. */
         String label() {
             return label;
         }
@@ -56,7 +54,8 @@ final class ReplicaLink {
     private boolean wasHeard;
     private long streamedBytes;
     private long lastQueuedBytes;
-    private ByteArrayOutputStream kept = new ByteArrayOutputStream(); // another one when it is let go: it may be large
+    // replaced rather than reset, to release a large buffer
+    private ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
     ReplicaLink(Connection connection) {
         this.connection = connection;
@@ -91,7 +90,7 @@ final class ReplicaLink {
         this.port = port;
     }
 
-    /** The address that the replica announced, else the one it came from. */
+    /** Returns the announced IP address, or else the connection's remote address. */
     String ip() {
         return ip.isEmpty() ? stream().remote().host() : ip;
     }
@@ -124,7 +123,7 @@ final class ReplicaLink {
         this.snapshotOnly = snapshotOnly;
     }
 
-    /** Whether the replica wants no keys: {@code REPLCONF rdb-filter-only}. */
+    /** Returns true if the replica sent {@code REPLCONF rdb-filter-only}. */
     boolean withoutKeys() {
         return withoutKeys;
     }
@@ -145,7 +144,7 @@ final class ReplicaLink {
         return ackOffset;
     }
 
-    /** What of the stream is in the replica's log, as far as it said. */
+    /** Returns the offset that the replica has reported as fsynced to its AOF. */
     long loggedOffset() {
         return loggedOffset;
     }
@@ -158,7 +157,7 @@ final class ReplicaLink {
         return ackTimeMs;
     }
 
-    /** How long it was not heard, in seconds as Redis counts them: by how much the second has changed since. */
+    /** Returns the time since the last acknowledgement as Redis computes it: a difference of whole seconds. */
     long lagSeconds(long nowMs) {
         return nowMs / MILLIS_PER_SECOND - ackTimeMs / MILLIS_PER_SECOND;
     }
@@ -167,35 +166,35 @@ final class ReplicaLink {
         return waitsSinceMs;
     }
 
-    /** Whether a snapshot was sent to it, or some of it. */
+    /** Returns true if an RDB transfer has started. */
     boolean gotSnapshot() {
         return gotSnapshot;
     }
 
-    /** Whether it was heard since then. */
+    /** Returns true if the replica has acknowledged since the RDB transfer started. */
     boolean wasHeard() {
         return wasHeard;
     }
 
-    /** Where it can be reached; null when it has announced a port that nobody can have. */
+    /** Returns the replica's listening address, or null if it announced an invalid port. */
     @Nullable
     Address place() {
         return port < 0 || port > Address.MAX_PORT ? null : new Address(ip(), port);
     }
 
-    /** Its host as {@code client} finds it. */
+    /** Returns the replica's host as {@code client} sees it. */
     String ipFor(Connection client) {
         Address place = place();
         return place == null ? ip() : client.translate(place).host();
     }
 
-    /** Its port as {@code client} finds it. */
+    /** Returns the replica's port as {@code client} sees it. */
     int portFor(Connection client) {
         Address place = place();
         return place == null ? port : client.translate(place).port();
     }
 
-    /** Where it says that it can be reached. */
+    /** Returns the announced address as {@code ip:port}. */
     String address() {
         return ip() + ":" + port;
     }
@@ -211,13 +210,13 @@ final class ReplicaLink {
         waitsSinceMs = nowMs;
     }
 
-    /** From now on the stream is kept for it, for after the snapshot. */
+    /** Starts buffering the stream that follows the snapshot. */
     void awaitsSnapshot() {
         state = State.SNAPSHOT;
         kept = new ByteArrayOutputStream();
     }
 
-    /** The same snapshot will do as for {@code other}, and so what was kept for that one. */
+    /** Copies the buffered stream of a replica whose snapshot this one shares. */
     void keepAs(ReplicaLink other) {
         if (!snapshotOnly) {
             kept.writeBytes(other.kept.toByteArray());
@@ -232,13 +231,12 @@ final class ReplicaLink {
         ackTimeMs = nowMs;
     }
 
-    /** The snapshot that is being sent, or null. */
+    /** Returns the RDB transfer in progress, or null. */
     @Nullable
     Transfer transfer() {
         return transfer;
     }
 
-    /** All of the snapshot was sent, or nobody wants it any more. */
     void transferred() {
         Transfer over = transfer;
         transfer = null;
@@ -247,12 +245,12 @@ final class ReplicaLink {
         }
     }
 
-    /** It cannot have a snapshot, and may ask again. */
+    /** Returns to the initial state after a failed snapshot, so that the replica can retry. */
     void refused() {
         state = State.ANNOUNCED;
     }
 
-    /** While the snapshot is on its way, bytes that leave are a sign of life. */
+    /** Counts progress of the RDB transfer as activity, to prevent a timeout. */
     void lookAtProgress(long nowMs) {
         Transfer sending = transfer;
         long queued = stream().queuedBytes() - (sending == null ? 0 : sending.sentBytes());
@@ -262,7 +260,7 @@ final class ReplicaLink {
         }
     }
 
-    /** From now on the stream goes out as it is written; what was kept goes first. */
+    /** Sends the buffered stream and switches to sending it directly. */
     void goesOnline(long nowMs) {
         state = State.ONLINE;
         ackTimeMs = nowMs;
@@ -279,7 +277,7 @@ final class ReplicaLink {
         stream().write(bytes, offset, length);
     }
 
-    /** Bytes of the stream: sent when online, kept while the snapshot is on its way. */
+    /** Sends stream bytes to an online replica, or buffers them during a full resync. */
     void feed(byte[] bytes, int offset, int length) {
         if (state == State.ONLINE) {
             send(bytes, offset, length);
@@ -288,13 +286,14 @@ final class ReplicaLink {
         }
     }
 
-    /** Bytes of the stream that wait to be sent, for the output buffer's limit; a snapshot's do not count. */
+    /** Returns the unsent stream bytes, for the output buffer limit. The RDB does not count. */
     long pendingBytes() {
         long unsent = Math.min(streamedBytes, stream().queuedBytes());
-        return state == State.ONLINE ? unsent : unsent + kept.size(); // a lock, for nothing when it is online
+        // size() takes a lock, which is avoided when online
+        return state == State.ONLINE ? unsent : unsent + kept.size();
     }
 
-    /** Ends the stream once all of it has left, if it is online. */
+    /** Closes the connection of an online replica after its pending output is sent. */
     void endInOrder() {
         if (state == State.ONLINE) {
             stream().close();

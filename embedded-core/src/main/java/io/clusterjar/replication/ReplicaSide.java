@@ -14,9 +14,9 @@ import io.clusterjar.protocol.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node does as a replica: it keeps a link to its master, loads snapshots and applies the stream.
+ * The replica role of a node: it maintains the master link, loads RDBs and applies the replication stream.
  *
- * <p>A lost link is opened again at once when it had been in sync, else at the next second.
+ * <p>A link that was in sync is reopened immediately after a failure; any other on the next one-second cron tick.
  */
 final class ReplicaSide implements MasterLink.Owner {
     private final Replication replication;
@@ -52,27 +52,27 @@ final class ReplicaSide implements MasterLink.Owner {
         return link != null && link.state() == MasterLink.State.CONNECTED;
     }
 
-    /** As {@code ROLE} names it. */
+    /** Returns the link state as {@code ROLE} reports it. */
     String stateLabel() {
         return link == null ? "connect" : link.state().label();
     }
 
-    /** The database that the stream's next command applies to. */
+    /** Returns the database that the stream's next command applies to. */
     int streamDb() {
         return applier == null ? streamDb : applier.session().database();
     }
 
-    /** Says what the stream goes on with that this node will ask for. */
+    /** Sets the selected database for the stream after a partial resync. */
     void streamDb(int database) {
         streamDb = database;
     }
 
-    /** Whether the history of this node is one that its master may be asked to go on with. */
+    /** Returns true if the data matches the replication ID and offset, so that a partial resync can be requested. */
     boolean canContinue() {
         return canContinue;
     }
 
-    /** Bytes of the stream that came in and are not yet applied. */
+    /** Returns the number of stream bytes received but not yet applied. */
     int unappliedBytes() {
         return raw.length() - relayedBytes;
     }
@@ -95,9 +95,9 @@ final class ReplicaSide implements MasterLink.Owner {
         return current != null && current.state() == MasterLink.State.CONNECTED ? current.lastIoMs() : lostAtMs;
     }
 
-    // ---- the role
+    // ---- role changes
 
-    /** Follows {@code newMaster}; the data are kept until the first synchronisation. */
+    /** Starts replicating from {@code newMaster}. The data is kept until the first synchronisation. */
     void follow(Address newMaster) {
         boolean wasMaster = master == null;
         if (isLinkUp()) {
@@ -107,7 +107,7 @@ final class ReplicaSide implements MasterLink.Owner {
         master = newMaster;
         replication.config().follows(newMaster.host() + " " + newMaster.port());
         if (wasMaster) {
-            canContinue = true; // a master that steps down offers its own history
+            canContinue = true; // a demoted master attempts a partial resync with its own ID
             if (replication.history().backlog() == null) {
                 replication.history().openBacklog(replication.config().number(ConfigKey.REPL_BACKLOG_SIZE), false);
             }
@@ -115,14 +115,13 @@ final class ReplicaSide implements MasterLink.Owner {
         begin();
     }
 
-    /** Connects to the master, if there is one and the node takes part already. */
+    /** Connects to the master, if there is one and replication has started. */
     void begin() {
         if (link == null && replication.takesPart()) {
             connect(false);
         }
     }
 
-    /** Follows nobody any more. */
     void leave() {
         endLink();
         master = null;
@@ -160,7 +159,7 @@ final class ReplicaSide implements MasterLink.Owner {
         }
     }
 
-    /** Bytes of commands that were not complete are void: the master sends them again. */
+    /** Discards incomplete commands, which the master will send again. */
     private void resetStream() {
         raw.truncate(0);
         relayedBytes = 0;
@@ -173,7 +172,7 @@ final class ReplicaSide implements MasterLink.Owner {
         }
     }
 
-    // ---- once a second
+    // ---- cron
 
     void cron(long nowMs) {
         if (master == null) {
@@ -194,7 +193,7 @@ final class ReplicaSide implements MasterLink.Owner {
         }
     }
 
-    /** Tells the master how far this node is. */
+    /** Sends {@code REPLCONF ACK} to the master. */
     void acknowledge() {
         MasterLink current = link;
         if (current != null && current.state() == MasterLink.State.CONNECTED && current.wantsAcks()) {
@@ -209,7 +208,7 @@ final class ReplicaSide implements MasterLink.Owner {
         }
     }
 
-    // ---- what the link tells
+    // ---- link callbacks
 
     @Override
     public ServerConfig config() {
@@ -262,9 +261,9 @@ final class ReplicaSide implements MasterLink.Owner {
     public void onSnapshot(Source rdb, @Nullable String id, long offset, MasterLink.Loaded whenLoaded) {
         Loading.Manner manner = SnapshotLoading.manner(replication, id);
         if (manner == Loading.Manner.IN_PLACE) {
-            canContinue = false; // until here the old data are there, and their history can be gone on with
+            canContinue = false; // until now the old data was intact and allowed a partial resync
             replication.replicas().disconnectAll();
-            replication.history().closeBacklog(); // nor can theirs, even if the snapshot cannot be loaded
+            replication.history().closeBacklog(); // sub-replicas need a full resync too, even if loading fails
         }
         lines.loading(manner == Loading.Manner.IN_PLACE);
         replication.loader().begin(rdb, manner, true, (loaded, failure) -> {
@@ -292,7 +291,7 @@ final class ReplicaSide implements MasterLink.Owner {
     @Override
     public void onConnected() {
         if (link != null) {
-            applier(link); // the master is a client from now on, even if it sends nothing
+            applier(link); // the master counts as a client even before it sends a command
         }
     }
 
@@ -317,7 +316,7 @@ final class ReplicaSide implements MasterLink.Owner {
         applier = null;
         if (ended != null) {
             streamDb = ended.session().database();
-            canContinue &= !ended.lostTrack(); // the same bytes would be of no more use
+            canContinue &= !ended.lostTrack(); // receiving the same bytes again would not help
         }
         if (current != null) {
             current.drop("");
@@ -340,7 +339,7 @@ final class ReplicaSide implements MasterLink.Owner {
             return;
         }
         client.feed(bytes, offset, length);
-        if (link == source) { // else a command has ended it
+        if (link == source) { // otherwise a command has closed the link
             passOn();
         }
     }
@@ -360,7 +359,9 @@ final class ReplicaSide implements MasterLink.Owner {
         }
     }
 
-    /** Something of the stream is missing now, or was told to this node's own replicas by halves: all begin anew. */
+    /**
+     * Forces a full resync of this node and its replicas, because part of the stream was lost or only partly relayed.
+     */
     private void starved(OutOfMemoryError error) {
         awaitMemory();
         canContinue = false;
@@ -372,7 +373,7 @@ final class ReplicaSide implements MasterLink.Owner {
         Warnings.log(log(), "Out of memory applying the replication stream; starting a full resync", error);
     }
 
-    /** What was applied is now part of this node's history too. A transaction counts when it is whole. */
+    /** Appends the applied bytes to this node's own stream. A transaction counts only when it is complete. */
     private void relayApplied() {
         Connection client = applier;
         if (client == null) {
@@ -394,7 +395,7 @@ final class ReplicaSide implements MasterLink.Owner {
         if (handsOver()) {
             if (wasAsked) {
                 replication.failover().abort("Failover target rejected psync request");
-            } else { // somebody may bring the other back, or call it off
+            } else { // retry until the target is back or the failover is aborted
                 replication.engine().timers().after(Failover.PERIOD_MS, this::begin);
             }
         } else if (wasInSync) {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The replicas of a node, in the order in which they came, and their synchronisation. */
+/** The replicas of a node in order of connection, and the master's side of their synchronisation. */
 final class Replicas {
-    /** Longest address that a replica may announce, and one more. */
+    /** The exclusive limit on the length of an announced address. */
     private static final int MAX_IP_LENGTH = 256;
 
     private final Replication replication;
@@ -31,7 +31,7 @@ final class Replicas {
         child.whenFree(() -> startDueTransfers(replication.nowMs()));
     }
 
-    /** The link of a connection that announced itself with REPLCONF, or asked for a synchronisation. */
+    /** Returns the link for a connection, creating it on the first {@code REPLCONF} or {@code PSYNC}. */
     ReplicaLink linkOf(Connection connection) {
         ReplicaLink known = find(connection);
         if (known != null) {
@@ -64,7 +64,7 @@ final class Replicas {
         return null;
     }
 
-    /** Those that asked for a synchronisation, whatever their state. */
+    /** Returns the replicas that have requested synchronisation, including those online. */
     List<ReplicaLink> synchronising() {
         List<ReplicaLink> asked = new ArrayList<>();
         for (ReplicaLink link : links) {
@@ -89,7 +89,7 @@ final class Replicas {
         return online;
     }
 
-    /** How many have acknowledged lately enough. */
+    /** Returns the number of online replicas within {@code min-replicas-max-lag}. */
     int good() {
         long maxLagSeconds = replication.config().number(ConfigKey.MIN_REPLICAS_MAX_LAG);
         long nowMs = replication.nowMs();
@@ -102,7 +102,6 @@ final class Replicas {
         return good;
     }
 
-    /** How many have acknowledged {@code offset}. */
     int acknowledged(long offset) {
         int count = 0;
         for (ReplicaLink link : links) {
@@ -113,7 +112,6 @@ final class Replicas {
         return count;
     }
 
-    /** How many have {@code offset} in their log. */
     int logged(long offset) {
         int count = 0;
         for (ReplicaLink link : links) {
@@ -134,12 +132,12 @@ final class Replicas {
             link.feed(bytes, offset, length);
             replication.engine().checkReplicaOutput(link.connection(), link.pendingBytes());
             if (i < links.size() && links.get(i) == link) {
-                i++; // else it had too much to send and is gone
+                i++; // otherwise it exceeded its output buffer limit and was removed
             }
         }
     }
 
-    /** What those who are online were fed leaves, and then their links end. */
+    /** Closes the connections of online replicas after their pending output is sent. */
     void endLinks() {
         for (ReplicaLink link : links) {
             link.endInOrder();
@@ -154,12 +152,11 @@ final class Replicas {
 
     // ---- synchronisation
 
-    /** Whether a replica is to get a snapshot that Redis 7.0 can read. */
     boolean wantsFor70(ReplicaLink link) {
         return failed.wantsFor70(link.address());
     }
 
-    /** {@code PSYNC id offset}: goes on if that can be, else a snapshot is prepared. */
+    /** Handles {@code PSYNC}: continues from the backlog if possible, otherwise starts a full resync. */
     void synchronise(ReplicaLink link, String id, long from) {
         replication.flush();
         ReplicationHistory history = replication.history();
@@ -201,7 +198,7 @@ final class Replicas {
                 + from + ").";
     }
 
-    /** Ends the full resynchronization of a replica, which now receives the replication stream. */
+    /** Completes the full resync of a replica and puts it online. */
     void finishFullResync(ReplicaLink link) {
         link.goesOnline(replication.nowMs());
         log().progress("Synchronization with replica " + link.address() + " succeeded");
@@ -211,7 +208,7 @@ final class Replicas {
         return replication.engine().log();
     }
 
-    /** The replica needs everything. */
+    /** Queues a replica for a full resync. */
     void requestSnapshot(ReplicaLink link) {
         replication.engine().stats().syncFull++;
         link.waits(replication.nowMs());
@@ -228,7 +225,7 @@ final class Replicas {
         }
     }
 
-    /** Whether it gets its snapshot as a child process writes it, its length not being known before. */
+    /** Returns true if the replica gets a diskless transfer, delimited by an EOF mark instead of a length. */
     boolean isDiskless(ReplicaLink link) {
         return link.capableOfEof() && replication.config().flag(ConfigKey.REPL_DISKLESS_SYNC);
     }
@@ -252,7 +249,7 @@ final class Replicas {
 
     // ---- REPLCONF
 
-    /** The option at {@code word}, whose value follows. */
+    /** Applies the {@code REPLCONF} option at {@code index}, whose value is the next argument. */
     void option(ReplicaLink link, Args args, int word) {
         String option = args.text(word);
         String value = args.text(word + 1);
@@ -294,7 +291,7 @@ final class Replicas {
         replication.waiters().check();
     }
 
-    // ---- once a second
+    // ---- cron
 
     void cron(long nowMs) {
         startDueTransfers(nowMs);
@@ -317,7 +314,7 @@ final class Replicas {
     }
 
     private void check(ReplicaLink link, long nowMs, long timeoutMs) {
-        // While it loads a snapshot it sends empty lines. Who said SYNC never acknowledges anything.
+        // A loading replica sends newlines instead of ACKs. One that used SYNC never acknowledges.
         long heardMs = Math.max(link.ackTimeMs(), link.connection().lastActiveMs());
         if (link.usesPsync() && nowMs - heardMs > timeoutMs) {
             log().fault("Disconnecting timedout replica (" + (link.isOnline() ? "streaming" : "full") + " sync): "

@@ -27,11 +27,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's part in replication: the history of its data, its replicas while it is a master, its link while it is a
- * replica.
+ * The replication subsystem of a node: its replication ID and offset, its replicas, and its master link.
  *
- * <p>What changes the key space during a turn is written into the stream at once and leaves for the replicas at the end
- * of the turn, before the replies do. Used on the node's own thread only.
+ * <p>Writes are appended to the stream immediately and sent to the replicas at the end of the event-loop iteration,
+ * before the replies to clients. Confined to the node's thread.
  */
 public final class Replication implements Replicator, Feed {
     private static final long CRON_PERIOD_MS = 1000;
@@ -54,14 +53,13 @@ public final class Replication implements Replicator, Feed {
     private LongSupplier logged = () -> -1;
     private boolean takesPart;
     private boolean wantsAcks;
-    /** How often the cron has run. */
     private long cronTurns;
 
     private long noReplicasSinceMs;
 
     /**
-     * Replication of {@code engine}, a master with no replicas at first; {@code child} writes the snapshots for them,
-     * which wait on {@code disk} when they are long, and {@code loading} loads those of masters.
+     * Creates a master without replicas. {@code snapshotWriter} writes the RDBs for replicas, large ones are staged on
+     * {@code disk}, and {@code loading} loads those received from a master.
      */
     public Replication(Engine engine, Child child, Loading loading, ServerConfig config, Net net, Disk disk) {
         RandomSource random = engine.random();
@@ -80,7 +78,7 @@ public final class Replication implements Replicator, Feed {
                 ConfigKey.REPL_BACKLOG_SIZE, () -> history.resizeBacklog(config.number(ConfigKey.REPL_BACKLOG_SIZE)));
     }
 
-    /** Takes part: starts the cron, and connects to the master, if there is one. */
+    /** Starts the cron and connects to the master, if there is one. */
     public void start() {
         stop();
         snapshots.removeRemains();
@@ -90,7 +88,6 @@ public final class Replication implements Replicator, Feed {
         replicaSide.begin();
     }
 
-    /** Whether it does; before, nobody is connected to. */
     boolean takesPart() {
         return takesPart;
     }
@@ -106,13 +103,13 @@ public final class Replication implements Replicator, Feed {
         }
     }
 
-    /** The node is about to end: the replicas get all that has changed in this turn, and the end of their links. */
+    /** Sends this iteration's writes and closes the replica links, just before shutdown. */
     public void sayLast() {
         flush();
         replicas.endLinks();
     }
 
-    /** Ends everything; links are left to the runtime, which closes the node's streams. */
+    /** Stops replication. The runtime closes the replicas' connections. */
     public void close() {
         stop();
         replicaSide.close();
@@ -154,22 +151,21 @@ public final class Replication implements Replicator, Feed {
         return failover;
     }
 
-    /** Whether all replicas, those too that are still being synchronised, have acknowledged all that was written. */
+    /** Returns true if all replicas, including those still synchronising, have acknowledged the current offset. */
     public boolean isAcknowledged() {
         return replicas.acknowledged(offset()) == replicas.count();
     }
 
-    /** Asks {@code log} from now on up to which offset this node's own log lasts; -1 while it keeps none. */
+    /** Sets the source of the offset fsynced to the local AOF, which is -1 if the AOF is off. */
     public void logsUpTo(LongSupplier log) {
         logged = log;
     }
 
-    /** Up to which offset this node's own log lasts; -1 while it keeps none. */
     long loggedOffset() {
         return logged.getAsLong();
     }
 
-    /** This node's own log lasts further than before. */
+    /** Re-evaluates {@code WAITAOF} after the local fsynced offset has changed. */
     public void logLasts() {
         waiters.check();
     }
@@ -178,12 +174,12 @@ public final class Replication implements Replicator, Feed {
         return clock.nowMs();
     }
 
-    /** The database that the stream's next command applies to, as a snapshot made now has to say. */
+    /** Returns the stream's selected database, which a snapshot taken now must record. */
     int streamDb() {
         return isReplica() ? replicaSide.streamDb() : Math.max(0, history.streamDb());
     }
 
-    // ---- what the engine asks and tells
+    // ---- engine callbacks
 
     @Override
     public boolean isReplica() {
@@ -219,10 +215,10 @@ public final class Replication implements Replicator, Feed {
     @Override
     public int goodReplicas() {
         boolean asked = config.number(ConfigKey.MIN_REPLICAS_MAX_LAG) > 0;
-        return asked ? replicas.good() : Integer.MAX_VALUE; // without a lag the rule is off
+        return asked ? replicas.good() : Integer.MAX_VALUE; // a maximum lag of 0 disables the check
     }
 
-    /** On a replica: its replicas get its master's stream, and what a writable one changes by itself stays with it. */
+    /** Returns true on a replica, which relays its master's stream and does not propagate local writes. */
     @Override
     public boolean isIdle() {
         return isReplica();
@@ -231,7 +227,7 @@ public final class Replication implements Replicator, Feed {
     @Override
     public void feed(int database, Args words) {
         if (history.backlog() == null && config.flag(ConfigKey.APPENDONLY)) {
-            history.assume(1); // nobody reads the stream, but WAITAOF has to know what was written when
+            history.assume(1); // there is no stream, but WAITAOF needs the offset to advance
         } else {
             history.append(database, words);
         }
@@ -247,7 +243,7 @@ public final class Replication implements Replicator, Feed {
         return history.offset();
     }
 
-    /** The offset of the data that it has; 0 of a replica that has none of its master's history, as while it loads. */
+    /** Returns the offset, or 0 on a replica that has no data from its master, for example while loading. */
     public long offsetOfData() {
         return isReplica() && !replicaSide.canContinue() ? 0 : offset();
     }
@@ -263,38 +259,38 @@ public final class Replication implements Replicator, Feed {
         }
     }
 
-    // ---- the role
+    // ---- role changes
 
-    /** Whether this was a master, and the one that it follows by {@code FAILOVER} has not taken its role yet. */
+    /** Returns true if {@code FAILOVER} has demoted this node and the target has not taken over yet. */
     public boolean hasSteppedBack() {
         return failover.state() == Failover.State.RUNS;
     }
 
-    /** The master that this node replicates, or null. */
+    /** Returns the address of the master, or null. */
     public @Nullable Address master() {
         return replicaSide.master();
     }
 
     /**
-     * Becomes a replica of {@code master}, or changes to it. Data are kept until the first synchronisation; this node's
-     * own replicas stay, for if it can go on with the new master's history, so can they.
+     * Starts replicating from {@code master}. The data is kept until the first synchronisation. This node's replicas
+     * stay connected, because a partial resync would keep them valid too.
      */
     public void replicateFrom(Address master) {
         flush();
         replicaSide.follow(master);
         engine.conditionsChanged();
-        engine.pauses().end(Pauses.Purpose.MIGRATE); // no key is this node's own any more
+        engine.pauses().end(Pauses.Purpose.MIGRATE); // the keys now belong to the master
         engine.waiters().roleChanged();
     }
 
-    /** Becomes a master, if it is none: the history branches, and the replicas must ask whether they can go on. */
+    /** Promotes a replica. The replication ID changes, so its own replicas are disconnected to resync partially. */
     public void becomeMaster() {
         if (!isReplica()) {
             return;
         }
         replicaSide.leave();
         if (loading.takeLoss()) {
-            engine.dataReplaced(); // the log has them still, which was good while this might start as a replica
+            engine.dataReplaced(); // the AOF still has the discarded data, which was useful only to a replica
         }
         engine.conditionsChanged();
         history.branch();
@@ -305,7 +301,7 @@ public final class Replication implements Replicator, Feed {
         noReplicasSinceMs = clock.nowMs();
     }
 
-    /** Is a master without replicas and without a past. */
+    /** Resets to a master with no replicas, no backlog and a new replication ID. */
     public void beginAnew() {
         stop();
         failover.abort("The node was reset");
@@ -319,8 +315,8 @@ public final class Replication implements Replicator, Feed {
     }
 
     /**
-     * Puts a ping into the past of this master: with replicas at offset 0, which count as still loading, clients are
-     * not told of them before the first ping, and a cluster that has lived for a while is beyond that.
+     * Advances the offset by one {@code PING}, as in a cluster that has run for a while. Replicas at offset 0 count as
+     * loading and would be hidden from clients until the first real ping.
      */
     public void assumePing() {
         RespWriter ping = new RespWriter();
@@ -329,24 +325,24 @@ public final class Replication implements Replicator, Feed {
         history.assume(ping.length());
     }
 
-    /** Has a ping at the beginning of its stream if there is nothing yet. */
+    /** Starts the stream with a {@code PING} if it is still empty. */
     public void pingAtFirst() {
         if (offset() == 0 && history.backlog() == null) {
             assumePing();
-        } else if (offset() == 0) { // somebody follows already
+        } else if (offset() == 0) { // a replica is already attached
             history.append(-1, Args.of(PING));
         }
     }
 
     /**
-     * Wall time of the last sign of life of the master while the link was up; the time at which the link went down when
-     * it is down, 0 when it has never been up.
+     * Returns the wall-clock time of the last data from the master or, if the link is down, of its loss. Returns 0 if
+     * the link has never been up.
      */
     public long lastMasterInteractionMs() {
         return replicaSide.lastInteractionMs();
     }
 
-    /** What a file of the data says of them: their history too, if others could go on with it. */
+    /** Returns the metadata for a persisted file, including the replication ID if it allows a partial resync. */
     public RdbInfo origin() {
         boolean known = isReplica() ? replicaSide.canContinue() : history.backlog() != null;
         return known
@@ -355,11 +351,9 @@ public final class Replication implements Replicator, Feed {
     }
 
     /**
-     * Goes on with the history of data that were loaded, if it is known: so a replica need not begin anew, nor do those of
-     * a master.
+     * Restores the replication ID and offset of loaded data, if known, to allow partial resyncs after a restart.
      *
-     * @param gone the keys of theirs that are not here
-     * @param asReplica whether this node will follow a master
+     * @param gone the keys that were skipped as expired while loading; a master propagates their deletion
      */
     public void resume(@Nullable RdbInfo origin, List<RdbLoader.Expired> gone, boolean asReplica) {
         String id = origin == null ? null : origin.replicationId();
@@ -377,22 +371,20 @@ public final class Replication implements Replicator, Feed {
         noReplicasSinceMs = nowMs();
     }
 
-    /** The id of the history of this node's data. */
     public String historyId() {
         return history.id();
     }
 
-    /** How many bytes of the stream have not left for the replicas that are online. */
+    /** Returns the number of stream bytes not yet passed to the online replicas. */
     public int unfedBytes() {
         return replicas.online() == 0 ? 0 : turn.length();
     }
 
-    /** How many snapshots of masters this node has loaded. */
+    /** Returns the number of full resyncs that this node has completed as a replica. */
     public long fullSyncs() {
         return replicaSide.fullSyncs();
     }
 
-    /** The section of {@code INFO}. */
     public void writeInfo(InfoText out) {
         ReplicationInfo.write(this, out);
     }
@@ -404,14 +396,14 @@ public final class Replication implements Replicator, Feed {
         replicas.disconnectAll();
     }
 
-    /** {@code DEBUG CHANGE-REPL-ID}: a history of another name, so that nobody can go on with it. */
+    /** Implements {@code DEBUG CHANGE-REPL-ID}, which prevents partial resyncs. */
     public void changeId() {
         history.restart();
     }
 
-    // ---- the stream
+    // ---- stream
 
-    /** Sends what was written during this turn to the replicas that are online. */
+    /** Passes this iteration's stream bytes to the replicas. */
     void flush() {
         if (turn.length() > 0) {
             try {
@@ -419,7 +411,7 @@ public final class Replication implements Replicator, Feed {
                 replicas.feed(turn.buffer(), 0, turn.length());
             } catch (OutOfMemoryError e) {
                 engine.memory().await();
-                replicas.disconnectAll(); // nobody knows who has got what: they come again, and go on from the backlog
+                replicas.disconnectAll(); // what each received is unknown; they reconnect and resync from the backlog
                 Warnings.log(
                         engine.log(), "Out of memory sending the replication stream; disconnecting the replicas", e);
             }
@@ -427,12 +419,12 @@ public final class Replication implements Replicator, Feed {
         }
     }
 
-    /** At the end of the turn, or of a pause, the replicas are asked to acknowledge at once. */
+    /** Schedules {@code REPLCONF GETACK} for the end of the iteration, or of the current pause. */
     void wantAcks() {
         wantsAcks = true;
     }
 
-    /** Whether somebody waits for replicas to have all of the stream, so that nothing is to be added to it. */
+    /** Returns true during a pause in which the offset must not advance, so that replicas can catch up. */
     private boolean mustStandStill() {
         Pauses pauses = engine.pauses();
         return pauses.any(Pauses.Purpose.FAILOVER)
@@ -440,7 +432,7 @@ public final class Replication implements Replicator, Feed {
                 || pauses.any(Pauses.Purpose.CLIENT_COMMAND);
     }
 
-    /** Asks the replicas to acknowledge what they have, which adds to the stream. */
+    /** Appends {@code REPLCONF GETACK} to the stream. */
     public void askForAcks() {
         if (!isReplica() && replicas.online() > 0) {
             history.append(-1, Args.of(bytes("REPLCONF"), bytes("GETACK"), bytes("*")));
@@ -451,7 +443,7 @@ public final class Replication implements Replicator, Feed {
         return text.getBytes(java.nio.charset.StandardCharsets.ISO_8859_1);
     }
 
-    // ---- once a second
+    // ---- cron
 
     private void cron() {
         scheduleCron();
@@ -462,7 +454,7 @@ public final class Replication implements Replicator, Feed {
             lookAfterLinks();
         } catch (OutOfMemoryError e) {
             engine.memory().await();
-            loseTrack(); // what it was about to tell the replicas may be cut short
+            loseTrack(); // a partial command may have been appended to the stream
             Warnings.log(engine.log(), "Out of memory checking the replication links; retrying in 1s", e);
         }
     }
@@ -478,12 +470,12 @@ public final class Replication implements Replicator, Feed {
         dropUnusedBacklog(nowMs);
     }
 
-    /** Every so many turns of the cron since the start, whenever the replicas came. */
+    /** Pings at fixed cron ticks counted from the start, regardless of when the replicas connected. */
     private void pingReplicas() {
         if (cronTurns % config.number(ConfigKey.REPL_PING_REPLICA_PERIOD) == 0
                 && !isReplica()
                 && replicas.count() > 0
-                // A failover waits for the offset to stand still.
+                // A failover waits for the replicas to reach a fixed offset.
                 && !engine.pauses().any(Pauses.Purpose.FAILOVER)) {
             history.append(-1, Args.of(PING));
         }

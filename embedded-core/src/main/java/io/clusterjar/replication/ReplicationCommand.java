@@ -17,7 +17,7 @@ import io.clusterjar.command.AclCategory;
 import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 
-/** The commands of replication. */
+/** Definitions of the replication commands. */
 enum ReplicationCommand implements CommandRow {
     PSYNC("psync", -3, ADMIN | NO_ASYNC_LOADING | NO_MULTI | NOSCRIPT | STREAMS, 0),
     SYNC("sync", 1, ADMIN | NO_ASYNC_LOADING | NO_MULTI | NOSCRIPT | STREAMS, 0),

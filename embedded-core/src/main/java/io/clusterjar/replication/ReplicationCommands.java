@@ -16,13 +16,12 @@ import io.clusterjar.protocol.Args;
 import java.util.ArrayList;
 import java.util.List;
 
-/** REPLICAOF, PSYNC, REPLCONF, ROLE, WAIT: what clients and replicas ask of {@link Replication}. */
+/** Handlers for the replication commands, which delegate to {@link Replication}. */
 public final class ReplicationCommands implements CommandGroup {
     private static final int MAX_PORT = 65535;
 
     private final Replication replication;
 
-    /** Commands to {@code replication}. */
     public ReplicationCommands(Replication replication) {
         this.replication = replication;
     }
@@ -67,7 +66,7 @@ public final class ReplicationCommands implements CommandGroup {
         return call.noReply();
     }
 
-    /** The master fails over to this node: it says so in the words of its first request as a replica. */
+    /** Handles {@code PSYNC ... FAILOVER}, with which the demoted master promotes this node. */
     private void takeOver(EngineCall call, String id) {
         call.engine().log().notice("Failover request received for replid " + id + ".");
         if (!replication.isReplica()) {
@@ -154,7 +153,7 @@ public final class ReplicationCommands implements CommandGroup {
                 }
                 replication.replicas().acknowledge(link, Words.integer(args, word + 1));
             } catch (CommandError notANumber) {
-                return call.noReply(); // as Redis: an acknowledgement is never answered
+                return call.noReply(); // as in Redis, an ACK never gets a reply
             }
         }
         return call.noReply();
@@ -229,7 +228,7 @@ public final class ReplicationCommands implements CommandGroup {
         return reply.integer(replication.masterLinkUp() ? replication.offset() : -1);
     }
 
-    // ---- waiting for acknowledgements
+    // ---- WAIT and WAITAOF
 
     private CallOutcome waitForReplicas(EngineCall call) {
         if (replication.isReplica()) {

@@ -8,10 +8,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of a node's data: its identity, the identity that it continues, and how many bytes of stream it is long.
+ * The replication ID, secondary ID, offset and backlog of a node.
  *
- * <p>Two nodes with the same identity and offset hold the same data. After a promotion the old identity stays known up
- * to the offset of the promotion, so that the replicas of the old master can go on without a full synchronisation.
+ * <p>Nodes with the same ID and offset hold the same data. After a promotion the old ID remains valid up to the offset
+ * of the promotion, so that the old master's replicas can resync partially.
  */
 final class ReplicationHistory {
     private static final byte[] SELECT = "SELECT".getBytes(StandardCharsets.US_ASCII);
@@ -27,7 +27,9 @@ final class ReplicationHistory {
     private @Nullable Backlog backlog;
     private final RespWriter encoder = new RespWriter();
 
-    /** A new history; every byte of the stream is also written to {@code turn}, from where it goes to the replicas. */
+    /**
+     * Creates a new replication ID. Stream bytes are also written to {@code pending}, which is sent to the replicas.
+     */
     ReplicationHistory(RandomSource random, RespWriter turn) {
         this.random = random;
         this.turn = turn;
@@ -42,23 +44,22 @@ final class ReplicationHistory {
         return previousId;
     }
 
-    /** The first offset that is no longer of {@link #previousId()}; -1 when there is none. */
+    /** Returns {@code second_repl_offset}: the first offset not produced under {@link #previousId()}, or -1. */
     long previousUpTo() {
         return previousUpTo;
     }
 
-    /** Bytes of stream so far. */
     long offset() {
         return offset;
     }
 
-    /** The backlog, once a replica has been seen. */
+    /** Returns the backlog, or null if none has been needed yet. */
     @Nullable
     Backlog backlog() {
         return backlog;
     }
 
-    /** Starts to keep a backlog; a new history begins with it, for earlier changes were not counted. */
+    /** Creates the backlog. A master must also take a new ID, because its earlier writes did not advance the offset. */
     Backlog openBacklog(long sizeBytes, boolean newIdentity) {
         if (newIdentity) {
             id = ReplicationId.random(random);
@@ -70,29 +71,27 @@ final class ReplicationHistory {
         return opened;
     }
 
-    /** Keeps no backlog any more. */
     void closeBacklog() {
         backlog = null;
     }
 
-    /** Keeps another number of bytes. */
     void resizeBacklog(long sizeBytes) {
         if (backlog != null) {
             backlog = backlog.resized(sizeBytes);
         }
     }
 
-    /** The next command of the stream begins with a SELECT. */
+    /** Forces a {@code SELECT} before the next command. */
     void forgetDb() {
         streamDb = NO_DB;
     }
 
-    /** The database that the stream's next command applies to, -1 when it must say so first. */
+    /** Returns the stream's selected database, or -1 if the next command needs a {@code SELECT}. */
     int streamDb() {
         return streamDb;
     }
 
-    /** Writes a command into the stream, after a SELECT when the database is another one than before. */
+    /** Appends a command, preceded by {@code SELECT} if the database changes. */
     void append(int db, Args words) {
         if (backlog == null) {
             return;
@@ -111,21 +110,21 @@ final class ReplicationHistory {
         encoder.truncate(0);
     }
 
-    /** Writes bytes into the stream as they are: what a replica got from its master. */
+    /** Appends raw bytes, such as those that a replica received from its master. */
     void append(byte[] bytes, int from, int length) {
         if (backlog != null) {
             turn.raw(bytes, from, length);
             backlog.append(bytes, from, length);
         }
-        offset += length; // at last: before, memory may run out
+        offset += length; // last, because the appends can run out of memory
     }
 
-    /** Says that {@code length} bytes of stream went before all that this history has. */
+    /** Advances the offset without producing stream bytes. */
     void assume(long length) {
         offset += length;
     }
 
-    /** Becomes the head of a new history that continues this one. */
+    /** Makes the current ID the secondary one and generates a new ID ({@code shiftReplicationId}). */
     void branch() {
         previousId = id;
         previousUpTo = offset + 1;
@@ -133,7 +132,7 @@ final class ReplicationHistory {
         streamDb = NO_DB;
     }
 
-    /** Goes on under the identity that the master has taken. */
+    /** Makes the current ID the secondary one and switches to the master's new ID. */
     void renamed(String newId) {
         previousId = id;
         previousUpTo = offset + 1;
@@ -141,9 +140,9 @@ final class ReplicationHistory {
     }
 
     /**
-     * Takes over the history of a master after a full synchronisation.
+     * Takes over the master's ID and offset after a full resync.
      *
-     * @param masterId null when the master, an old one, did not say; the history has a name of its own then
+     * @param masterId null for a master without {@code PSYNC}; a random ID is used then
      */
     void adopt(@Nullable String masterId, long masterOffset, long backlogSizeBytes) {
         id = masterId == null ? ReplicationId.random(random) : masterId.toLowerCase(Locale.ROOT);
@@ -152,7 +151,7 @@ final class ReplicationHistory {
         openBacklog(backlogSizeBytes, false);
     }
 
-    /** Continues, under a new identity, a history that was saved at {@code savedOffset}. */
+    /** Generates a new ID and restores the saved ID as the secondary one, valid up to {@code savedOffset}. */
     void succeed(String savedId, long savedOffset, long backlogSizeBytes) {
         restart();
         previousId = savedId;
@@ -161,12 +160,12 @@ final class ReplicationHistory {
         openBacklog(backlogSizeBytes, false);
     }
 
-    /** Begins anew: nothing that was said before can be continued. */
+    /** Generates a new ID and clears the secondary one, which prevents partial resyncs. */
     void restart() {
         id = ReplicationId.random(random);
         forgetPrevious();
         streamDb = NO_DB;
-        encoder.truncate(0); // what could not be written to its end
+        encoder.truncate(0); // discard a partly encoded command
     }
 
     private void forgetPrevious() {
@@ -174,10 +173,7 @@ final class ReplicationHistory {
         previousUpTo = -1;
     }
 
-    /**
-     * Whether a replica that has the history {@code replicaId} and wants byte {@code from} next can be served from
-     * here.
-     */
+    /** Returns true if a partial resync is possible for that replication ID and offset. */
     boolean canContinue(String replicaId, long from) {
         boolean known =
                 replicaId.equalsIgnoreCase(id) || (replicaId.equalsIgnoreCase(previousId) && from <= previousUpTo);

@@ -2,9 +2,8 @@ package io.clusterjar.replication;
 
 import io.clusterjar.time.RandomSource;
 
-/** Identities of replication histories: 40 hexadecimal digits. */
+/** Replication IDs: 40 hexadecimal digits. */
 final class ReplicationId {
-    /** The identity of no history. */
     static final String NONE = "0".repeat(40);
 
     private ReplicationId() {}

@@ -5,7 +5,7 @@ import io.clusterjar.engine.server.InfoText;
 import io.clusterjar.net.Address;
 import java.util.Locale;
 
-/** The section of {@code INFO} about replication. */
+/** The {@code Replication} section of {@code INFO}. */
 final class ReplicationInfo {
     private ReplicationInfo() {}
 

@@ -5,7 +5,7 @@ import io.clusterjar.engine.saving.Loading;
 import io.clusterjar.persistence.RdbLoader;
 import org.jspecify.annotations.Nullable;
 
-/** Decisions about the snapshot that a replica loads in a full resynchronization. */
+/** Decisions on how a replica loads the RDB of a full resync. */
 final class SnapshotLoading {
     private SnapshotLoading() {}
 

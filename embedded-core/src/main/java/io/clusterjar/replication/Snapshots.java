@@ -9,25 +9,23 @@ import io.clusterjar.persistence.Spool;
 import io.clusterjar.store.Keyspace;
 import java.io.UncheckedIOException;
 
-/** What snapshots of full synchronisations say of themselves, and where they wait. */
+/** The RDB metadata and temporary storage for full resyncs. */
 final class Snapshots {
     private static final String FILE_PREFIX = "temp-sync-";
     private final Replication replication;
     private final Disk disk;
     private long spools;
 
-    /** Snapshots that wait on {@code disk} when they are long. */
     Snapshots(Replication replication, Disk disk) {
         this.replication = replication;
         this.disk = disk;
     }
 
-    /** A place for a snapshot on its way. */
     Spool spool() {
         return new Spool(disk, FILE_PREFIX + ++spools + ".rdb");
     }
 
-    /** Removes what a process has left that ended during a synchronisation. */
+    /** Deletes temporary files left by a process that ended during a full resync. */
     void removeRemains() {
         for (String name : disk.list()) {
             if (name.startsWith(FILE_PREFIX)) {
@@ -36,7 +34,7 @@ final class Snapshots {
         }
     }
 
-    /** What a snapshot for replicas says of itself, if it is made now. */
+    /** Returns the metadata for a snapshot taken now. */
     RdbInfo info() {
         return new RdbInfo(
                 RedisVersion.TEXT,
@@ -49,9 +47,9 @@ final class Snapshots {
     }
 
     /**
-     * The libraries of functions, as RDB, for a replica that asked for no more.
+     * Writes an RDB that contains only the function libraries, for {@code rdb-filter-only}.
      *
-     * @throws UncheckedIOException when there is no room for it
+     * @throws UncheckedIOException if it cannot be stored
      */
     Spool writeFunctions() {
         Engine engine = replication.engine();

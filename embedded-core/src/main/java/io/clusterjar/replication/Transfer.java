@@ -6,12 +6,11 @@ import io.clusterjar.persistence.Source;
 import java.io.UncheckedIOException;
 
 /**
- * A snapshot on its way to one replica. It leaves as fast as the link takes it, so that what waits in memory does not
- * grow with the data, and no faster than a child process of Redis would write it whom {@code rdb-key-save-delay} slows
- * down.
+ * The transfer of an RDB to one replica. It is paced by the connection, so that memory use does not grow with the data
+ * set, and by {@code rdb-key-save-delay}, like a Redis child process.
  */
 final class Transfer {
-    /** So much may wait on the link. */
+    /** The maximum number of bytes queued on the connection. */
     static final int WINDOW_BYTES = 1 << 20;
 
     private static final int PIECE_BYTES = 64 * 1024;
@@ -26,13 +25,10 @@ final class Transfer {
     private boolean ended;
 
     /**
-     * Nothing is sent yet.
+     * Prepares a transfer.
      *
-     * @param stream goes to the replica
-     * @param rdb the snapshot
-     * @param end the mark that follows the snapshot, or nothing when its length was announced
-     * @param nowMs when it begins
-     * @param durationMs how long it takes at least
+     * @param end the EOF mark, or empty if the length was announced
+     * @param durationMs the minimum duration
      */
     Transfer(Stream stream, Source rdb, byte[] end, long nowMs, long durationMs) {
         this.stream = stream;
@@ -44,9 +40,9 @@ final class Transfer {
     }
 
     /**
-     * Sends what can be sent now; whether that was the last of it.
+     * Sends as much as the pacing allows. Returns true when the transfer is complete.
      *
-     * @throws UncheckedIOException when the snapshot cannot be read
+     * @throws UncheckedIOException if the RDB cannot be read
      */
     boolean send(long nowMs) {
         long length = rdb.lengthBytes();
@@ -67,17 +63,14 @@ final class Transfer {
         return ended;
     }
 
-    /** Whether a mark tells the replica where it ends. */
     boolean isMarked() {
         return end.length > 0;
     }
 
-    /** How much of the snapshot was sent. */
     long sentBytes() {
         return sentBytes;
     }
 
-    /** Lets go of the snapshot. */
     void close() {
         ended = true;
         rdb.close();

@@ -12,17 +12,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The full synchronisations of a node's replicas. The {@link Child} writes a snapshot of the moment at which it begins,
- * so that it belongs to exactly one offset; then it leaves in pieces. What is changed meanwhile is kept for after it.
+ * The full resyncs of a node's replicas. {@link Child} writes a point-in-time snapshot that matches exactly one offset,
+ * and the RDB is then sent in chunks. Later writes are buffered and follow the RDB.
  */
 final class Transfers {
     private static final String REFUSED = "-ERR BGSAVE failed, replication can't continue\r\n";
-    /** How long until a link is looked at again that could not take everything. */
+    /** The initial delay before retrying a connection whose send window is full. */
     private static final long FIRST_WAIT_MS = 1;
 
     private static final long MAX_WAIT_MS = 128;
     private static final byte[] NOTHING = {};
-    /** A snapshot that is being written, and for whom. */
+    /** A snapshot in progress and the replicas that wait for it. */
     private static final class Writing {
         private final Spool rdb;
         private final boolean for70;
@@ -51,7 +51,7 @@ final class Transfers {
         this.random = random;
     }
 
-    /** One snapshot for all that wait, and one without keys for those who want no keys. */
+    /** Starts one shared snapshot for the waiting replicas, and a separate one for those that want only functions. */
     void begin(List<ReplicaLink> waiting) {
         List<ReplicaLink> withKeys = new ArrayList<>();
         List<ReplicaLink> withoutKeys = new ArrayList<>();
@@ -63,7 +63,7 @@ final class Transfers {
             writeFunctions(withoutKeys);
         }
         withKeys.removeIf(this::joins);
-        if (!withKeys.isEmpty() && child.task() == null) { // else they wait until it has time
+        if (!withKeys.isEmpty() && child.task() == null) { // otherwise they wait until the snapshot writer is free
             boolean for70 = replication.replicas().wantsFor70(withKeys.get(0));
             withKeys.removeIf(link -> replication.replicas().wantsFor70(link) != for70);
             beginHistory(withKeys);
@@ -71,7 +71,7 @@ final class Transfers {
         }
     }
 
-    /** From here on the stream is kept for them; it has to say first which database it goes on in. */
+    /** Starts buffering the stream for these replicas, beginning with a {@code SELECT}. */
     private void beginHistory(List<ReplicaLink> links) {
         replication.flush();
         replication.history().forgetDb();
@@ -113,7 +113,9 @@ final class Transfers {
         }
     }
 
-    /** Whether a replica can have the snapshot that is being written: another has kept the stream since then. */
+    /**
+     * Attaches a replica to the snapshot in progress if another has buffered the stream since. Returns true on success.
+     */
     private boolean joins(ReplicaLink link) {
         Writing current = writing;
         if (current == null || replication.replicas().wantsFor70(link) != current.for70) {
@@ -157,7 +159,7 @@ final class Transfers {
         }
     }
 
-    /** A replica is gone: what is written for nobody is given up. */
+    /** Removes a disconnected replica, and cancels the snapshot if no other needs it. */
     void left(ReplicaLink link) {
         Writing current = writing;
         if (current != null && current.links.remove(link) && current.links.isEmpty()) {
@@ -165,7 +167,6 @@ final class Transfers {
         }
     }
 
-    /** Gives up what is being written. */
     void cancel() {
         Writing current = writing;
         writing = null;
@@ -206,7 +207,7 @@ final class Transfers {
     private void goOn(ReplicaLink link, long waitMs) {
         Transfer transfer = link.transfer();
         if (transfer == null) {
-            return; // the replica is gone
+            return; // the replica has disconnected
         }
         long before = transfer.sentBytes();
         try {
@@ -227,7 +228,7 @@ final class Transfers {
         if (link.snapshotOnly()) {
             link.connection().closeAfterReply();
         } else if (!marked) {
-            replication.replicas().finishFullResync(link); // else the replica says that it has it
+            replication.replicas().finishFullResync(link); // with an EOF mark, the replica's ACK completes the resync
         }
     }
 }

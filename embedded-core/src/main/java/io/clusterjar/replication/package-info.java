@@ -1,6 +1,8 @@
 /**
- * Replication: the stream and its backlog, identities and offsets, synchronisation of replicas, acknowledgements,
- * {@code WAIT}, and the link of a replica to its master. Knows the engine; does not know the cluster.
+ * Master-replica replication: the stream and its backlog, replication IDs and offsets, {@code PSYNC}, {@code WAIT} and
+ * {@code FAILOVER}. {@link io.clusterjar.replication.Replication} is the entry point, and
+ * {@link io.clusterjar.replication.ReplicationCommands} implements the commands. The package must not depend on the
+ * cluster.
  */
 @NullMarked
 package io.clusterjar.replication;

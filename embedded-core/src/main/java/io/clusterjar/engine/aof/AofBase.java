@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base of an append-only file on its way: all data of the moment at which it begins, as an RDB or as commands
- * ({@code aof-use-rdb-preamble}), beside the files that are loaded until it lasts.
+ * Writes a new AOF base file: a point-in-time snapshot as an RDB or as commands ({@code aof-use-rdb-preamble}). The
+ * file is temporary until it is durable, so the existing files stay valid.
  */
 final class AofBase {
     private final Engine engine;
@@ -35,9 +35,9 @@ final class AofBase {
     }
 
     /**
-     * Writes it while the node waits; it lasts when this returns.
+     * Writes and fsyncs the file synchronously.
      *
-     * @throws UncheckedIOException when the disk does not take it; nothing is left of it then
+     * @throws UncheckedIOException on a disk error; the file is then deleted
      */
     void writeAtOnce() {
         Disk.Appender created = files.createBase();
@@ -62,8 +62,8 @@ final class AofBase {
     }
 
     /**
-     * Writes it while the node goes on; {@code whenDone} hears when it lasts, with null, or why it does not. That may
-     * be within this call.
+     * Writes and fsyncs the file in the background. {@code whenDone} receives null or the failure, possibly before this
+     * method returns.
      */
     void write(Consumer<@Nullable Throwable> whenDone) {
         try {
@@ -95,7 +95,7 @@ final class AofBase {
         return new RdbInfo(RedisVersion.TEXT, beganMs, 0, -1, null, 0, true);
     }
 
-    /** What writes the keys to {@code to}, which has all that comes before them. */
+    /** Writes the timestamp and function libraries, and returns the writer for the keys. */
     private DataWriter commands(RdbSink to) {
         DataAsCommands commands = new DataAsCommands(to);
         if (engine.config().flag(ConfigKey.AOF_TIMESTAMP_ENABLED)) {
@@ -113,7 +113,7 @@ final class AofBase {
         return Math.max(0, engine.clock().nowMs() - beganMs) / 1000;
     }
 
-    /** Closes the file, which is whole; its length. */
+    /** Closes the completed file and returns its length. */
     long close() {
         Disk.Appender written = file;
         file = null;
@@ -125,7 +125,7 @@ final class AofBase {
         return lengthBytes;
     }
 
-    /** Gives it up, and removes what there is of it. */
+    /** Cancels writing and deletes the temporary file. */
     void discard() {
         if (child.task() == Child.Task.LOG) {
             child.cancel();

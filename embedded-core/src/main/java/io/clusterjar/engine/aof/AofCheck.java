@@ -7,7 +7,7 @@ import io.clusterjar.engine.Refusal;
 import io.clusterjar.engine.Request;
 import org.jspecify.annotations.Nullable;
 
-/** No writes while they cannot be logged, and {@code PING} says so to those who watch. */
+/** Rejects writes while the AOF cannot be written. {@code PING} is rejected too, so that monitoring notices. */
 record AofCheck(AppendOnlyFile log) implements Check {
     @Override
     public int concerns() {

@@ -28,7 +28,6 @@ public final class AofCommands implements CommandGroup {
 
     private final AppendOnlyFile log;
 
-    /** Commands to {@code log}. */
     public AofCommands(AppendOnlyFile log) {
         this.log = log;
     }
@@ -43,7 +42,7 @@ public final class AofCommands implements CommandGroup {
         if (log.rewrites()) {
             throw new CommandError("ERR Background append only file rewriting already in progress");
         }
-        if (!log.mayRewrite() || !EngineCall.of(call).mayWait()) { // within a transaction: when that is over
+        if (!log.mayRewrite() || !EngineCall.of(call).mayWait()) { // in a transaction, start after EXEC
             log.schedule();
             return call.reply().status("Background append only file rewriting scheduled");
         }

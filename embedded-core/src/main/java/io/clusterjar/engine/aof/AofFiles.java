@@ -6,8 +6,8 @@ import io.clusterjar.persistence.Disk;
 import java.io.UncheckedIOException;
 
 /**
- * The files of an append-only file, in a folder of their own: {@code appenddirname}. Each change of what they are is
- * one replacement of the manifest, so that after a crash either the files before it or those after it are loaded.
+ * The files of a multi-part AOF in {@code appenddirname}. Every change to the file set is one atomic replacement of the
+ * manifest, so a crash leaves either the old set or the new one.
  */
 final class AofFiles {
     private final Disk disk;
@@ -27,7 +27,7 @@ final class AofFiles {
         return config.text(ConfigKey.APPENDDIRNAME) + "/" + name;
     }
 
-    /** Where a base is written before it takes its place; others may keep their logs in the same folder. */
+    /** Returns the temporary name of a new base. It includes the AOF name, because servers may share the directory. */
     private String temporary() {
         return inFolder("temp-rewriteaof-" + baseName());
     }
@@ -36,7 +36,7 @@ final class AofFiles {
         return inFolder(baseName() + ".manifest");
     }
 
-    /** The path of one of the files, for messages. */
+    /** Returns the full path of a file, for messages. */
     String path(AofManifest.Part part) {
         return disk.path() + "/" + inFolder(part.name());
     }
@@ -54,9 +54,9 @@ final class AofFiles {
     }
 
     /**
-     * Finds out which files there are, and changes none.
+     * Reads the manifest without changing any file.
      *
-     * @throws CorruptAof when the manifest makes no sense
+     * @throws CorruptAof if the manifest is invalid
      */
     void find() {
         byte[] text = disk.read(manifestName());
@@ -66,8 +66,8 @@ final class AofFiles {
     }
 
     /**
-     * {@link #find} for whoever loads them: a single file, as older servers write it, is moved in. Nobody else may do that,
-     * for what is moved in and not loaded is deleted with the next base.
+     * Reads the manifest and upgrades a legacy single-file AOF. Call this only before loading: an upgraded file that is
+     * not loaded would be deleted by the next rewrite.
      */
     void findToLoad() {
         find();
@@ -78,7 +78,7 @@ final class AofFiles {
         }
     }
 
-    /** Whether the old single file has not been moved in yet, or not to the end. */
+    /** Returns true if the upgrade of a legacy file has not started or was interrupted. */
     private boolean isForOldFile() {
         AofManifest.Part base = manifest.base();
         return manifest.increments().isEmpty()
@@ -91,14 +91,14 @@ final class AofFiles {
         manifest = next;
     }
 
-    /** The length of a file, -1 when there is none. */
+    /** Returns the length of a file, or -1 if it does not exist. */
     long lengthBytes(AofManifest.Part part) {
         try (var source = disk.open(fileOf(part))) {
             return source == null ? -1 : source.lengthBytes();
         }
     }
 
-    /** Opens the newest increment for appending; there is one after it. */
+    /** Opens the newest incremental file for appending, creating one if necessary. */
     Disk.Appender openIncrement() {
         if (manifest.increments().isEmpty()) {
             return beginIncrement();
@@ -106,7 +106,7 @@ final class AofFiles {
         return disk.append(fileOf(manifest.newestIncrement()));
     }
 
-    /** Begins another increment, which is part of what is loaded from now on. */
+    /** Creates an incremental file and adds it to the manifest. */
     Disk.Appender beginIncrement() {
         AofManifest next = manifest.withIncrement(baseName());
         Disk.Appender file = disk.create(fileOf(next.newestIncrement()));
@@ -123,27 +123,25 @@ final class AofFiles {
         }
     }
 
-    /** Begins an increment that is not loaded before {@link #putBaseInPlace} has put a base before it. */
+    /** Creates an incremental file that stays out of the manifest until {@link #putBaseInPlace}. */
     Disk.Appender beginApart() {
         return disk.create(fileOf(manifest.withIncrement(baseName()).newestIncrement()));
     }
 
-    /** A base on its way. */
     Disk.Appender createBase() {
         return disk.create(temporary());
     }
 
-    /** Removes a base that came to nothing, or that a process has left that ended. */
+    /** Deletes the temporary base of a failed or interrupted rewrite. */
     void removeTemporary() {
         disk.delete(temporary());
     }
 
     /**
-     * Puts the base that was written, and lasts, in the place of all but the newest increment.
+     * Replaces the old base and incremental files with the new, durable base.
      *
-     * @param asRdb whether it is an RDB
-     * @param apart whether the newest increment was begun by {@link #beginApart}
-     * @param increments how many increments are kept: 1, or 0 when none is written
+     * @param apart true if the newest incremental file was created by {@link #beginApart}
+     * @param increments the number of incremental files to keep: 1, or 0 if the AOF is off
      */
     void putBaseInPlace(boolean asRdb, boolean apart, int increments) {
         AofManifest from = apart ? manifest.withIncrement(baseName()) : manifest;
@@ -156,7 +154,7 @@ final class AofFiles {
         save(next);
     }
 
-    /** Deletes what was replaced; what is left, for the disk fails, is deleted another time. */
+    /** Deletes the history files. After a disk error they are deleted on a later call. */
     void removeHistory() {
         if (manifest.history().isEmpty() || config.flag(ConfigKey.AOF_DISABLE_AUTO_GC)) {
             return;
@@ -166,7 +164,7 @@ final class AofFiles {
         save(next);
     }
 
-    /** Removes all, for a node that begins anew. */
+    /** Deletes all files, when the node is reset. */
     void removeAll() {
         String folder = inFolder("");
         for (String name : disk.list()) {

@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads an append-only file into empty databases: the base, which may be an RDB, then all that happened since. Where
- * the last file ends in the midst of a request or a transaction, as a process leaves it that was killed, it is cut
- * behind the last whole one, if {@code aof-load-truncated} allows it. Nothing else is changed.
+ * Loads an AOF into empty databases: first the base, which may be an RDB, then the incremental files. If the last file
+ * ends inside a command or transaction, as after a kill, it is truncated to the last complete one, provided that
+ * {@code aof-load-truncated} allows it. No other file is modified.
  */
 final class AofLoader implements Load {
     private static final int MAGIC_BYTES = 5;
@@ -27,33 +27,33 @@ final class AofLoader implements Load {
     private final AofFiles files;
     private final Consumer<String> lines;
     private final LoadingLog log;
-    /** Those that are still to be loaded. */
+    /** The files that remain to be loaded. */
     private final List<AofManifest.Part> parts;
 
     private final boolean foundAny;
-    /** Where the first of them begins. */
+    /** The start offset in the first remaining file. */
     private long from;
 
     private long totalBytes;
     private long baseBytes;
-    /** Bytes of the files that are loaded. */
+    /** The total length of the files already loaded. */
     private long endedBytes;
 
     private long entries;
 
     private @Nullable AofPart part;
     private LoadingLog partLog;
-    /** The database that the next request applies to. */
+    /** The database that the next command applies to. */
     private int database;
 
     private @Nullable RdbInfo origin;
 
     /**
-     * Finds out what there is.
+     * Checks the files listed in the manifest.
      *
-     * @param start where it begins; null for the beginning
-     * @param lines where operators read what is loaded
-     * @throws CorruptAof when a file is missing; its message names it
+     * @param start the position to load from, or null for the beginning
+     * @param lines receives progress messages
+     * @throws CorruptAof if a file is missing
      */
     AofLoader(Engine engine, AofFiles files, @Nullable Position start, Consumer<String> lines) {
         this.engine = engine;
@@ -82,18 +82,17 @@ final class AofLoader implements Load {
         }
     }
 
-    /** Whether there was anything that could be loaded, were it empty. */
+    /** Returns true if the manifest lists any file, even an empty one. */
     boolean foundAny() {
         return foundAny;
     }
 
-    /** What history the data have; null when the end of the last file does not tell. */
+    /** Returns the replication state recorded at the end of the last file, or null. */
     @Nullable
     RdbInfo origin() {
         return origin;
     }
 
-    /** Bytes of the base. */
     long baseBytes() {
         return baseBytes;
     }
@@ -114,9 +113,9 @@ final class AofLoader implements Load {
     }
 
     /**
-     * Loads on.
+     * Continues loading.
      *
-     * @throws CorruptAof when something is damaged; its message names file and byte
+     * @throws CorruptAof if a file is corrupt; the message gives the file and byte offset
      */
     @Override
     public boolean load(long bytes) {
@@ -137,7 +136,7 @@ final class AofLoader implements Load {
         return true;
     }
 
-    /** Loads on in the first file; whether that was the rest of it. */
+    /** Continues loading the first remaining file. Returns true when that file is complete. */
     private boolean loadFirst(long bytes, Replay replay) {
         AofManifest.Part first = parts.get(0);
         AofPart loaded = part;

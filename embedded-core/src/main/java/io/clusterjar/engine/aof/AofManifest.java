@@ -10,9 +10,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which files an append-only file consists of, in the order in which they are loaded: a base with the data as they were
- * at one moment, and increments with what happened since. Files of the history were replaced by the base and are to be
- * deleted.
+ * The manifest of a multi-part AOF. The base (a snapshot) is loaded first, then the incremental files in order. History
+ * files have been replaced by the base and await deletion.
  *
  * <pre>
  * file appendonly.aof.2.base.rdb seq 2 type b
@@ -20,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * file appendonly.aof.2.incr.aof seq 2 type i
  * </pre>
  *
- * @param lastIncrement the greatest number that an increment has had, were it gone: no other gets it, for somebody may
- *     remember a place in that
+ * @param lastIncrement the highest sequence number of any incremental file, even a deleted one. Numbers are never
+ *     reused, because a {@link Position} may still refer to the file
  */
 record AofManifest(@Nullable Part base, List<Part> history, List<Part> increments, long lastIncrement) {
-    /** One of the files: its name within the folder, and its number among those of its kind. */
+    /** A file's name within the directory, and its sequence number within its type. */
     record Part(String name, long sequence) {}
 
     static final AofManifest EMPTY = new AofManifest(null, List.of(), List.of(), 0);
@@ -33,9 +32,9 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
     private static final int MAX_LINE_BYTES = 1024;
     private static final String BAD_FORMAT = "Invalid AOF manifest file format";
 
-    // ---- what becomes of it
+    // ---- derived manifests
 
-    /** Base and increments, as they are loaded. */
+    /** Returns the base and incremental files in load order. */
     List<Part> parts() {
         List<Part> parts = new ArrayList<>(increments);
         Part first = base;
@@ -45,7 +44,6 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         return parts;
     }
 
-    /** With one more increment, which is written from now on. */
     AofManifest withIncrement(String baseName) {
         long sequence = lastIncrement + 1;
         List<Part> more = new ArrayList<>(increments);
@@ -53,7 +51,6 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         return new AofManifest(base, history, List.copyOf(more), sequence);
     }
 
-    /** The increment that is written, the last one. */
     Part newestIncrement() {
         return increments.get(increments.size() - 1);
     }
@@ -63,10 +60,9 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
     }
 
     /**
-     * With a new base in the place of the old one and of all increments but those that were begun with it.
+     * Returns a manifest with a new base. The old base and older incremental files become history.
      *
-     * @param asRdb whether the base is an RDB
-     * @param newIncrements how many increments, the last ones, are not in the base
+     * @param newIncrements the number of trailing incremental files that the base does not contain
      */
     AofManifest withBase(String baseName, boolean asRdb, int newIncrements) {
         Part old = base;
@@ -82,22 +78,21 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
                 fresh, List.copyOf(past), List.copyOf(increments.subList(kept, increments.size())), lastIncrement);
     }
 
-    /** With the single file of an older server as its base. */
+    /** Returns a manifest whose base is a legacy single-file AOF. */
     AofManifest withOldFile(Part old) {
         return new AofManifest(old, history, increments, lastIncrement);
     }
 
-    /** The same for somebody who knows of an increment with that number. */
+    /** Returns a manifest whose {@code lastIncrement} is at least the given number. */
     AofManifest after(long increment) {
         return new AofManifest(base, history, increments, Math.max(lastIncrement, increment));
     }
 
-    /** With the files of the history deleted. */
     AofManifest withoutHistory() {
         return new AofManifest(base, List.of(), increments, lastIncrement);
     }
 
-    // ---- as text
+    // ---- text format
 
     byte[] text() {
         StringBuilder text = new StringBuilder();
@@ -115,7 +110,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         text.append(" type ").append(type).append('\n');
     }
 
-    /** In quotes when it holds what would end a word, or begin something else. */
+    /** Quotes and escapes a name that contains whitespace, quotes, backslashes or non-printable bytes. */
     private static String quoted(String name) {
         StringBuilder quoted = new StringBuilder("\"");
         boolean plain = true;
@@ -134,10 +129,10 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
     }
 
     /**
-     * Reads a manifest.
+     * Parses a manifest.
      *
-     * @param file how messages call it
-     * @throws CorruptAof when it makes no sense
+     * @param file the name to use in error messages
+     * @throws CorruptAof if the content is invalid
      */
     static AofManifest parse(byte[] text, String file) {
         if (text.length == 0) {
@@ -197,7 +192,7 @@ record AofManifest(@Nullable Part base, List<Part> history, List<Part> increment
         } catch (ProtocolError e) {
             throw new CorruptAof(where + BAD_FORMAT, e);
         }
-        if (words.count() < 6 || words.count() % 2 != 0) { // more than Redis 7.2 writes may follow
+        if (words.count() < 6 || words.count() % 2 != 0) { // later versions may add fields
             throw new CorruptAof(where + BAD_FORMAT);
         }
         return words;

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One file of an append-only file, being loaded in pieces: an RDB, if it begins with one, then requests. */
+/** Incrementally loads one file of an AOF: an optional RDB preamble, then commands. */
 final class AofPart implements AutoCloseable {
     private final String path;
     private final Source source;
@@ -29,11 +29,7 @@ final class AofPart implements AutoCloseable {
     private long commands;
 
     /**
-     * Has loaded nothing yet.
-     *
-     * @param path how messages call {@code source}, which is closed with this
-     * @param from where it begins
-     * @param isRdb whether there is an RDB
+     * Creates a loader that owns {@code source} and starts at offset {@code from}. {@code path} is for error messages.
      */
     AofPart(String path, Source source, long from, boolean isRdb, Engine engine, LoadingLog log) {
         this.path = path;
@@ -51,7 +47,6 @@ final class AofPart implements AutoCloseable {
         }
     }
 
-    /** How many bytes of the file are loaded. */
     long loadedBytes() {
         return reader != null ? reader.offset() : rdb != null ? rdb.offset() : from;
     }
@@ -61,23 +56,22 @@ final class AofPart implements AutoCloseable {
         return commands + (rdbLoader == null ? 0 : rdbLoader.loaded());
     }
 
-    /** How many bytes it has. */
     long lengthBytes() {
         return source.lengthBytes();
     }
 
-    /** How many bytes of it were whole requests and transactions. */
+    /** Returns the offset after the last complete command or transaction. */
     long validBytes() {
         return validBytes;
     }
 
-    /** What history the data have; null when the end of the file does not tell. */
+    /** Returns the replication state recorded at the end of the file, or null. */
     @Nullable
     RdbInfo origin() {
         return reader == null ? null : EndMark.read(reader.lastComment());
     }
 
-    /** Loads on, some {@code bytes}; whether that was all that can be loaded. */
+    /** Loads about {@code bytes} more bytes. Returns true when nothing more can be loaded. */
     boolean load(long bytes, Replay replay) {
         long begin = loadedBytes();
         AofReader requests = reader;
@@ -134,7 +128,7 @@ final class AofPart implements AutoCloseable {
         if (transaction != null) {
             engine.log().warning("Revert incomplete MULTI/EXEC transaction in AOF file " + path);
         } else if (!requests.isCut()) {
-            validBytes = requests.offset(); // lines that say something about requests may follow the last
+            validBytes = requests.offset(); // annotations may follow the last command
         }
     }
 

@@ -8,12 +8,12 @@ import io.clusterjar.protocol.Args;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the requests of one file, strictly: arrays of bulk strings, and lines that begin with {@code #} and say
- * something about them. Memory is taken for bytes that are there, never for bytes that are only announced.
+ * A strict parser for one AOF file, which may contain only arrays of bulk strings and annotation lines starting with
+ * {@code #}. It allocates memory only for bytes that exist in the file, never for a declared length alone.
  */
 final class AofReader {
     private static final int BUFFER_BYTES = 128 * 1024;
-    /** More than the line of any number has. */
+    /** An upper bound on the length of a count or length line. */
     private static final int MAX_NUMBER_BYTES = 24;
 
     private static final int MAX_LINE_BYTES = 1024;
@@ -25,18 +25,18 @@ final class AofReader {
     private final Args args = new Args();
     private byte[] buffer;
     private long base; // offset of buffer[0] in the file
-    private int start; // of the request
+    private int start; // start of the current command
     private int at;
     private int end;
     private boolean cut;
     private String lastComment = "";
 
     /**
-     * Reads on where {@code source} stands.
+     * Creates a reader at the current position of {@code source}.
      *
-     * @param file how messages call it
-     * @param ahead bytes that were taken from it already, and come first
-     * @param offset of these in the file
+     * @param file the name to use in error messages
+     * @param ahead bytes already read from {@code source}, which are parsed first
+     * @param offset the file offset of those bytes
      */
     AofReader(String file, Source source, byte[] ahead, long offset, Memory memory) {
         this.file = file;
@@ -48,30 +48,30 @@ final class AofReader {
         System.arraycopy(ahead, 0, buffer, 0, end);
     }
 
-    /** Offset in the file of the byte after the last request. */
+    /** Returns the file offset after the last command. */
     long offset() {
         return base + at;
     }
 
-    /** Offset in the file of the last request. */
+    /** Returns the file offset of the last command. */
     long startOffset() {
         return base + start;
     }
 
-    /** The line that says something about requests with which the file ends; empty when it ends otherwise. */
+    /** Returns the annotation that ends the file, or empty if there is none. */
     String lastComment() {
         return lastComment;
     }
 
-    /** Whether the file ended in the midst of something. */
+    /** Returns true if the file ended inside a command or annotation. */
     boolean isCut() {
         return cut;
     }
 
     /**
-     * The next request, or null when there is no whole one any more. Its words are valid until the next call.
+     * Returns the next command, or null if no complete one remains. The result is valid until the next call.
      *
-     * @throws CorruptAof when something else is there
+     * @throws CorruptAof if the content is malformed
      */
     @Nullable
     Args next() {
@@ -135,7 +135,7 @@ final class AofReader {
         return false;
     }
 
-    /** The number of a line that begins with {@code mark}; {@link #CUT} when the file ends before the line does. */
+    /** Parses a line of {@code mark} and a number. Returns {@link #CUT} if the file ends first. */
     private long number(char mark) {
         if (buffer[at] != mark) {
             throw badFormat();
@@ -158,12 +158,11 @@ final class AofReader {
         return CUT;
     }
 
-    /** Bytes of the file from the next one on. */
     private long left() {
         return source.lengthBytes() - offset();
     }
 
-    /** Has that many bytes in the buffer, if the file has them. */
+    /** Buffers {@code count} more bytes. Returns false if the file is too short. */
     private boolean has(long count) {
         if (count <= end - at) {
             return true;
@@ -175,7 +174,7 @@ final class AofReader {
         while (end - at < count) {
             int more = source.read(buffer, end, buffer.length - end);
             if (more <= 0) {
-                return false; // shorter than it said
+                return false; // the file is shorter than its reported length
             }
             end += more;
         }

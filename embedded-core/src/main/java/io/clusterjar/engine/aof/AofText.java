@@ -8,8 +8,8 @@ import io.clusterjar.time.Clock;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What is to be written next, as the file has it: requests, a {@code SELECT} wherever the database is another one than
- * before, and with {@code aof-timestamp-enabled} a line that tells the time, once a second at most.
+ * The AOF write buffer. It encodes commands, adds {@code SELECT} when the database changes, and with
+ * {@code aof-timestamp-enabled} adds at most one timestamp annotation per second.
  */
 final class AofText {
     private static final byte[] SELECT = "SELECT".getBytes(StandardCharsets.US_ASCII);
@@ -19,7 +19,7 @@ final class AofText {
     private final ServerConfig config;
     private final RespWriter buffer = new RespWriter();
     private int database = NO_DATABASE;
-    /** The database that the beginning of the buffer applies to, unless it says so itself. */
+    /** The database that was selected at the start of the buffer. */
     private int first = NO_DATABASE;
 
     private long annotatedSeconds;
@@ -29,32 +29,32 @@ final class AofText {
         this.config = config;
     }
 
-    /** Where it gathers; whoever writes it takes it away. */
+    /** Returns the buffer. The caller removes the bytes that it writes to disk. */
     RespWriter buffer() {
         return buffer;
     }
 
-    /** What has gathered goes to another file than what came before: it says itself which database it applies to. */
+    /** Prepends a {@code SELECT}, because the buffered commands will go to a new file. */
     void nameDatabase() {
         int length = buffer.length();
         if (length == 0 || first == NO_DATABASE) {
             return;
         }
         byte[] select = RespWriter.request("SELECT", Integer.toString(first));
-        buffer.raw(select, 0, select.length); // which makes room, or changes nothing
+        buffer.raw(select, 0, select.length); // grows the buffer, or fails without changing it
         byte[] bytes = buffer.buffer();
         System.arraycopy(bytes, 0, bytes, select.length, length);
         System.arraycopy(select, 0, bytes, 0, select.length);
         first = NO_DATABASE;
     }
 
-    /** What follows goes to a file of its own, which says everything anew. */
+    /** Makes the next command repeat the {@code SELECT} and timestamp, as at the start of a file. */
     void anotherFile() {
         database = NO_DATABASE;
         annotatedSeconds = 0;
     }
 
-    /** Adds a request that applies to database {@code in}, or to none in particular when that is -1. */
+    /** Appends a command for database {@code db}, or for any database if that is -1. */
     void append(int in, Args words) {
         if (buffer.length() == 0) {
             first = database;

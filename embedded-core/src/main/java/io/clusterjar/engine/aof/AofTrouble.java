@@ -3,7 +3,7 @@ package io.clusterjar.engine.aof;
 import io.clusterjar.engine.Engine;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with the disk, in the operating system's words: clients may not write as long as anything is. */
+/** The current AOF write and fsync errors, as operating system messages. Writes are rejected while either is set. */
 final class AofTrouble {
     private static final long WARN_EVERY_MS = 30_000;
 
@@ -16,7 +16,7 @@ final class AofTrouble {
         this.engine = engine;
     }
 
-    /** Says that something could not be written; null when it can be again. */
+    /** Sets the write error, or clears it if null. */
     void writing(@Nullable String why) {
         if (why == null && writing != null) {
             engine.log().warning("AOF write error looks solved. The AOF can be written again.");
@@ -25,24 +25,22 @@ final class AofTrouble {
         engine.conditionsChanged();
     }
 
-    /** Says that something could not be made to last; null when it can be again. */
+    /** Sets the fsync error, or clears it if null. */
     void syncing(@Nullable String why) {
         syncing = why;
         engine.conditionsChanged();
     }
 
-    /** Why clients may not write, or null. */
+    /** Returns the current error, or null. */
     @Nullable
     String why() {
         return writing != null ? writing : syncing;
     }
 
-    /** Whether the last attempt to write failed. */
     boolean isWriting() {
         return writing != null;
     }
 
-    /** Whether the last attempt to make the file last failed. */
     boolean isSyncing() {
         return syncing != null;
     }
@@ -53,7 +51,7 @@ final class AofTrouble {
         engine.conditionsChanged();
     }
 
-    /** Tells whoever reads the log, but not all the time. */
+    /** Logs a warning, at most once every 30 seconds. */
     void warn(String message) {
         long nowMs = engine.clock().monotonicNs() / 1_000_000;
         if (nowMs - warnedMs >= WARN_EVERY_MS) {
@@ -62,7 +60,7 @@ final class AofTrouble {
         }
     }
 
-    /** The operating system's words, with which messages of disks end. */
+    /** Extracts the operating system's message, which ends the message of a disk exception. */
     static String words(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
         int colon = message.lastIndexOf(": ");

@@ -14,19 +14,19 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the increment that is open: requests gather during a turn, go to the file at its end, and are made to last as
- * {@code appendfsync} says. With {@code always} the replies of the turn wait for that, with {@code everysec} it happens
- * beside everything else, once a second.
+ * Writes the open incremental file. Commands are buffered during an event-loop iteration, written at its end, and
+ * fsynced according to {@code appendfsync}. With {@code always}, the iteration's replies wait for the fsync. With
+ * {@code everysec}, it runs in the background once a second.
  *
- * <p>What cannot be written stays, and is tried again. With {@code always} the node ends instead: clients have been
- * promised what it cannot keep.
+ * <p>After a write error the data stays buffered and is retried. With {@code always} the node exits instead, because it
+ * cannot guarantee durability.
  */
 final class AofWriter {
     private static final long SYNC_EVERY_MS = 1000;
-    /** How long {@code everysec} lets writes wait for an fsync that is under way. */
+    /** The longest time that {@code everysec} postpones a write while an fsync is in progress. */
     private static final long MAX_POSTPONED_MS = 2000;
 
-    /** What cannot be written has no place. */
+    /** The result of {@link #pauseAt} if the buffer could not be written. */
     static final long NOWHERE = -1;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -46,22 +46,22 @@ final class AofWriter {
     private long lastingOffset = -1;
     private boolean always;
     private boolean everySecond;
-    /** Whether the open file is being made to last. */
+    /** True while an fsync of the open file is in progress. */
     private boolean syncing;
-    /** What is to come when it is. */
+    /** Runs when that fsync succeeds. */
     private @Nullable Runnable whenSynced;
-    /** How many files before it are. */
+    /** The number of earlier files whose fsync is still in progress. */
     private int closing;
     /** Earlier files that stay open until their background sync ends. */
     private final List<Disk.Appender> retired = new ArrayList<>();
-    /** Whether replies wait for that. */
+    /** True while replies are held for an fsync. */
     private boolean holding;
     /**
-     * So many bytes at the beginning of what has gathered are in the base that is being written. They are not to come after
-     * it as well: so nothing is written until it is known whether the base lasts.
+     * The length of the buffer prefix that the base being written also contains. It must not be applied twice, so
+     * nothing is written until the rewrite succeeds or fails.
      */
     private int inBase;
-    /** Another number whenever it was closed: what was under way then is of no interest any more. */
+    /** Incremented on close, so that callbacks of earlier fsyncs are ignored. */
     private int life;
 
     private long syncedMs = NEVER;
@@ -70,10 +70,10 @@ final class AofWriter {
     private Timers.@Nullable Timer wake;
 
     /**
-     * Writes nothing before {@link #open}.
+     * Creates a writer without an open file.
      *
-     * @param busy whether something else writes much in the background
-     * @param whenLasting hears that {@link #lastingOffset} has changed
+     * @param busy returns true while a background save or rewrite is running
+     * @param whenLasting runs when {@link #lastingOffset} changes
      */
     AofWriter(Engine engine, Disk disk, BooleanSupplier busy, Runnable whenLasting) {
         this.engine = engine;
@@ -98,15 +98,15 @@ final class AofWriter {
         return engine.clock().monotonicNs() / NANOS_PER_MILLI;
     }
 
-    // ---- the file
+    // ---- file lifecycle
 
     boolean isOpen() {
         return file != null;
     }
 
     /**
-     * Lets {@code next} come when little is left to do for {@link #finish}: at once, or when the disk has what is written
-     * now. Not at all when it fails, or the file is closed before that.
+     * Runs {@code next} once the bytes written so far are fsynced, so that {@link #finish} blocks only briefly. It does
+     * not run if the fsync fails or the file is closed first.
      */
     void prepareToFinish(Runnable next) {
         Disk.Appender open = file;
@@ -121,10 +121,10 @@ final class AofWriter {
     }
 
     /**
-     * Writes all and makes it last before another file follows: only the last one may be cut short by a loss of power, or
-     * what follows would be there without it. With {@code appendfsync no} nobody waits for that.
+     * Writes and fsyncs the file before a new one is started. A power loss may truncate only the last file, or the AOF
+     * would have a gap. With {@code appendfsync no} the fsync is skipped.
      *
-     * @return false when the disk fails, and with {@code always} it throws
+     * @return false if the fsync fails; with {@code always} the method throws instead
      */
     boolean finish() {
         write();
@@ -147,10 +147,10 @@ final class AofWriter {
     }
 
     /**
-     * Goes on in {@code next}, which has {@code lengthBytes}. The file before, which had its {@link #finish}, is closed. What
-     * it has not taken waits for {@link #baseEnded}.
+     * Switches to {@code next}, whose length is {@code lengthBytes}, and closes the previous file. {@link #finish} must
+     * have been called. Bytes still buffered wait for {@link #baseEnded}.
      *
-     * @return the length of that
+     * @return the length of the previous file
      */
     long open(Disk.Appender next, long lengthBytes) {
         Disk.Appender before = file;
@@ -162,12 +162,12 @@ final class AofWriter {
         long bytesBefore = writtenBytes;
         file = next;
         writtenBytes = lengthBytes;
-        lastingBytes = 0; // a process that was killed may have left bytes that only the operating system has
+        lastingBytes = 0; // a killed process may have left bytes that are only in the page cache
         text.anotherFile();
         return bytesBefore;
     }
 
-    /** The base is no more on its way that was begun together with the open file: it {@code lasts}, or is given up. */
+    /** Handles the end of the rewrite that started with the open file. */
     void baseEnded(boolean lasts) {
         if (inBase == 0) {
             return;
@@ -200,7 +200,7 @@ final class AofWriter {
         });
     }
 
-    /** As {@link #makeLast()}, with a line at the end that is no request. */
+    /** Appends an annotation, then calls {@link #makeLast()}. */
     void makeLast(String comment) {
         if (file != null) {
             buffer.raw(comment);
@@ -208,7 +208,7 @@ final class AofWriter {
         makeLast();
     }
 
-    /** Writes what has gathered and makes it last; only a warning tells when that fails, for the node ends anyway. */
+    /** Writes and fsyncs the buffer, usually before shutdown. A failure is only logged. */
     void makeLast() {
         Disk.Appender open = file;
         if (open == null) {
@@ -222,11 +222,11 @@ final class AofWriter {
             open.sync();
         } catch (UncheckedIOException e) {
             engine.log().warning("Fail to fsync the AOF file: " + AofTrouble.words(e));
-            takeBack(open); // it may be tried again, when there is room
+            takeBack(open); // allows a retry when disk space is available
         }
     }
 
-    /** Lets go of the file, and of what is not in it. */
+    /** Closes the file and discards the buffer. */
     void close() {
         Disk.Appender open = file;
         file = null;
@@ -250,7 +250,7 @@ final class AofWriter {
         life++;
         if (holding) {
             holding = false;
-            engine.timers().after(0, engine::releaseReplies); // not within the command that asks for this
+            engine.timers().after(0, engine::releaseReplies); // not inside the command that closes the AOF
         }
     }
 
@@ -260,20 +260,23 @@ final class AofWriter {
         retired.clear();
     }
 
-    // ---- what is written
+    // ---- writing
 
     void append(int in, Args words) {
         text.append(in, words);
     }
 
-    /** Writes all, so that whoever begins to read there knows of no database; where that is, or {@link #NOWHERE}. */
+    /**
+     * Writes the buffer and returns an offset from which loading can start, or {@link #NOWHERE}. The next command will
+     * be preceded by {@code SELECT}.
+     */
     long pauseAt() {
         write();
         text.anotherFile();
         return file == null || buffer.length() > 0 ? NOWHERE : writtenBytes;
     }
 
-    /** The end of a turn: writes, and makes last what has to. */
+    /** Writes the buffer and fsyncs as the policy requires. Called at the end of each iteration. */
     void flush() {
         if (file == null) {
             return;
@@ -284,7 +287,7 @@ final class AofWriter {
         sync();
     }
 
-    /** For somebody who has his reply before the turn ends: what it promises is kept before this returns. */
+    /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
     void keepPromise() {
         Disk.Appender open = file;
         if (open != null) {
@@ -296,9 +299,8 @@ final class AofWriter {
     }
 
     /**
-     * For somebody whose reply nobody holds: tells whether what it promises is kept, which the ends of turns see to.
-     *
-     * @return null when it is kept already
+     * Returns a condition that becomes true when the writes so far satisfy the fsync policy, for a caller whose reply
+     * the engine does not hold. Returns null if they already do.
      */
     @Nullable
     BooleanSupplier promise() {
@@ -317,13 +319,13 @@ final class AofWriter {
                 || !holding && (!always || spared());
     }
 
-    /** While the disk makes the file last, to write more may take long. */
+    /** Returns true if the write should be postponed, because writing during an fsync can block. */
     private boolean waitsForSync() {
         if (!syncing || inMemory) {
             return false;
         }
         if (!everySecond) {
-            return holding; // goes with the next fsync, and so do its replies
+            return holding; // the next fsync covers these writes and their replies
         }
         if (postponedMs == NEVER) {
             postponedMs = nowMs();
@@ -374,7 +376,7 @@ final class AofWriter {
         wakeAfter(SYNC_EVERY_MS);
     }
 
-    /** A part may have been written: it is cut off, or else counts. */
+    /** Truncates a partial write. If that fails, the partial bytes count as written. */
     private void takeBack(Disk.Appender to) {
         try {
             to.truncate(writtenBytes);
@@ -386,7 +388,7 @@ final class AofWriter {
         }
     }
 
-    // ---- making it last
+    // ---- fsync
 
     private boolean mayHold() {
         return !inMemory && engine.mayHoldReplies();
@@ -434,7 +436,7 @@ final class AofWriter {
         }
     }
 
-    /** On the node's own thread: where it takes no time, or where all stand still for who asks from inside. */
+    /** Fsyncs on the node's thread: for an in-memory disk, or when replies cannot be held, as in an in-process call. */
     private void syncHere(Disk.Appender open) {
         long beganNs = engine.clock().monotonicNs();
         try {
@@ -447,7 +449,8 @@ final class AofWriter {
         if (inMemory && tookNs >= NANOS_PER_MILLI && !holding && engine.mayHoldReplies()) {
             holding = true;
             engine.holdReplies();
-            engine.timers().after(0, this::release); // the node stands still from the end of the turn on, until then
+            // models the fsync latency: the node is stalled until the timer fires
+            engine.timers().after(0, this::release);
         }
         lasts(writtenBytes, engine.streamOffset());
     }
@@ -479,7 +482,7 @@ final class AofWriter {
         });
     }
 
-    /** One file lasts, or does not. */
+    /** Handles the completion of a background fsync. */
     private void ended(@Nullable Throwable failure) {
         if (failure != null) {
             if (always) {
@@ -511,7 +514,7 @@ final class AofWriter {
         tellLasting(upTo);
     }
 
-    /** Nothing is left to make last: so all that was replicated does, were it only what no log tells of. */
+    /** Marks the whole replication offset as durable, including stream bytes such as pings that are not in the AOF. */
     private void allLasts() {
         if (buffer.length() == 0 && (always || everySecond)) {
             tellLasting(engine.streamOffset());
@@ -525,21 +528,20 @@ final class AofWriter {
         }
     }
 
-    /** The next turn of the node comes by then, and with its end another attempt. */
+    /** Ensures that an iteration runs within {@code delayMs}; its end retries the write or fsync. */
     private void wakeAfter(long delayMs) {
         if (wake == null) {
             wake = engine.timers().after(delayMs, () -> wake = null);
         }
     }
 
-    // ---- how it stands
+    // ---- status
 
-    /** What is wrong with the disk. */
     AofTrouble trouble() {
         return trouble;
     }
 
-    /** Up to which offset of replication everything lasts; -1 while no file is written. */
+    /** Returns the replication offset up to which all writes are fsynced, or -1 if no file is open. */
     long lastingOffset() {
         return file == null ? -1 : lastingOffset;
     }

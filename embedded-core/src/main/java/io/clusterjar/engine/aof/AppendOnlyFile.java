@@ -22,12 +22,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's append-only file, from {@code appendonly} on: loaded at the start, written at the end of each turn, rewritten
- * in the background when it has grown or somebody asks for it. On a replica it holds what the master says.
+ * A node's AOF. It is loaded at start-up, written at the end of each event-loop iteration, and rewritten in the
+ * background on request or when it has grown. On a replica it records the master's stream.
  *
- * <p>A rewriting begins another increment at the moment whose data the new base has; when the base lasts, both take the
- * place of all before. A node that is told to keep a file while it runs begins with that, and has one only then. The
- * node's own thread only.
+ * <p>A rewrite starts a new incremental file at the instant of the new base's snapshot. Once the base is durable, the
+ * two replace all earlier files. Enabling {@code appendonly} at run time starts with a rewrite, and the AOF is valid
+ * only after it. Confined to the node's thread.
  */
 public final class AppendOnlyFile implements Feed {
     private static final long DISK_WARNING_INTERVAL_MS = 10_000;
@@ -35,7 +35,7 @@ public final class AppendOnlyFile implements Feed {
 
     private enum State {
         OFF,
-        /** The first base is being written: nothing would be loaded yet. */
+        /** The first base is being written, so there is no loadable AOF yet. */
         BEGINS,
         ON
     }
@@ -58,20 +58,20 @@ public final class AppendOnlyFile implements Feed {
     private long nextDiskWarningMs = Long.MIN_VALUE;
     private long lastSeconds = -1;
     private long rewrites;
-    /** Bytes of the files that are loaded before the one that is written. */
+    /** The total length of the files that precede the open one. */
     private long closedBytes;
-    /** Bytes of all when they were rewritten last. */
+    /** The total length after the last rewrite. */
     private long rewrittenBytes;
 
     private @Nullable RdbInfo origin;
     private Timers.@Nullable Timer check;
 
     /**
-     * The file of {@code engine}, on {@code disk}.
+     * Creates the AOF of {@code engine} and registers its command and write check.
      *
-     * @param child writes the bases
-     * @param saving whose snapshots are not written at the same time
-     * @param whenLasting hears that {@link #lastingOffset} has changed
+     * @param child writes the base files
+     * @param saving the RDB saves, which never run concurrently with a rewrite
+     * @param whenLasting runs when {@link #lastingOffset} changes
      */
     public AppendOnlyFile(Engine engine, Child child, Saving saving, Disk disk, Runnable whenLasting) {
         this.engine = engine;
@@ -89,16 +89,15 @@ public final class AppendOnlyFile implements Feed {
         config.onChange(ConfigKey.APPENDONLY, this::switched);
     }
 
-    // ---- life
+    // ---- lifecycle
 
     /**
-     * Begins to load what was written, if the node is to keep a file. The file is open when all is loaded.
+     * Starts loading the AOF if it is enabled. It is opened for writing when loading completes.
      *
-     * @param lines where operators read what is loaded
-     * @return null when it keeps none; else nothing but this is loaded, as by Redis
-     * @throws CorruptAof when it is damaged, now or while it is loaded: the node must not start then, and nothing was
-     *     changed
-     * @throws UncheckedIOException when it cannot be read or written
+     * @param lines receives progress messages
+     * @return null if the AOF is disabled; otherwise, as in Redis, no RDB must be loaded
+     * @throws CorruptAof if the AOF is corrupt, now or during loading; no file is changed and the node must not start
+     * @throws UncheckedIOException on a disk error
      */
     public @Nullable Load start(Consumer<String> lines) {
         started = true;
@@ -110,11 +109,10 @@ public final class AppendOnlyFile implements Feed {
     }
 
     /**
-     * Goes on with data that are there already, as they were at some place of the file: what came after that is to be
-     * loaded.
+     * Starts loading the commands after {@code from}, on top of data that was restored up to that position.
      *
-     * @return null when the file does not reach back to it; then nothing has happened
-     * @throws CorruptAof as {@link #start}
+     * @return null, without any effect, if the AOF no longer contains that position
+     * @throws CorruptAof as for {@link #start}
      */
     public @Nullable Load resume(Position from, Consumer<String> lines) {
         files.find();
@@ -127,22 +125,22 @@ public final class AppendOnlyFile implements Feed {
         return new Opening(from, lines);
     }
 
-    /** Whether {@code place} is the end of the file that was found: nobody has written on since it was noted. */
+    /** Returns true if nothing has been appended after {@code position}. */
     public boolean endsAt(Position place) {
         AofManifest.Part newest = files.manifest().newestIncrement();
         return newest.name().equals(place.file()) && files.lengthBytes(newest) == place.offsetBytes();
     }
 
-    /** Whether an increment of that name would be loaded; one that was rewritten is not. */
+    /** Returns true if the manifest still lists that incremental file. */
     public boolean has(String increment) {
         return files.manifest().increments().stream()
                 .anyMatch(part -> part.name().equals(increment));
     }
 
     /**
-     * Begins with data that are there already, and in no file.
+     * Creates a new AOF, if enabled, from data that is already in memory.
      *
-     * @throws UncheckedIOException when it cannot: nobody would notice that nothing is written down
+     * @throws UncheckedIOException if that fails, so that the node does not silently run without persistence
      */
     public void startAnew() {
         started = true;
@@ -151,12 +149,12 @@ public final class AppendOnlyFile implements Feed {
         }
     }
 
-    /** Whether a file is kept, or begun. */
+    /** Returns true if the AOF is on or its first base is being written. */
     public boolean isKept() {
         return state != State.OFF;
     }
 
-    /** Where the next command will stand; null when no file is kept, or it cannot be written. */
+    /** Returns the position of the next command, or null if the AOF is off or cannot be written. */
     public @Nullable Position position() {
         long offsetBytes = state == State.ON ? writer.pauseAt() : AofWriter.NOWHERE;
         return offsetBytes == AofWriter.NOWHERE
@@ -165,8 +163,8 @@ public final class AppendOnlyFile implements Feed {
     }
 
     /**
-     * What would be loaded now, by the name of its newest part; another as soon as a file was begun anew. Empty when there
-     * is nothing that could be.
+     * Returns the name of the newest incremental file on disk, or empty if there is no loadable AOF. The name changes
+     * with every rewrite.
      */
     public String newestPart() {
         AofFiles found = new AofFiles(disk, config);
@@ -180,12 +178,12 @@ public final class AppendOnlyFile implements Feed {
                 : found.manifest().newestIncrement().name();
     }
 
-    /** How long all files are that would be loaded, in bytes; 0 when none is kept. */
+    /** Returns the total length of the base and incremental files, or 0 if the AOF is off. */
     public long lengthBytes() {
         return state == State.ON ? currentBytes() : 0;
     }
 
-    /** Loads the files, and goes on in the last one. */
+    /** Loads the files, then opens the last one for writing. */
     private final class Opening implements Load {
         private final AofLoader loader;
 
@@ -233,7 +231,7 @@ public final class AppendOnlyFile implements Feed {
             closedBytes = loader.totalBytes();
         } else {
             AofBase first = new AofBase(engine, child, files);
-            first.writeAtOnce(); // of no data
+            first.writeAtOnce(); // the data set is empty
             closedBytes = first.close();
             rewrittenBytes = closedBytes;
             files.putBaseInPlace(first.isRdb(), false, 0);
@@ -253,8 +251,8 @@ public final class AppendOnlyFile implements Feed {
     }
 
     /**
-     * Writes the first base at once if there is none yet, for the node is about to end and cannot wait for it. Else all
-     * that came since would be lost, and what was there before be back. Not when the data are half loaded.
+     * Writes a pending first base synchronously before shutdown, unless the data is only partly loaded. Otherwise a
+     * restart would load the state from before the AOF was enabled.
      */
     public void writeFirstBase() {
         if (mayEnd() || engine.isLoading()) {
@@ -275,19 +273,19 @@ public final class AppendOnlyFile implements Feed {
     }
 
     /**
-     * Writes all and makes it last, for the node is about to end, with data of {@code origin}. One that still loads does not
-     * know what data it has: then the file goes on saying what it said.
+     * Writes and fsyncs everything before shutdown, and records the replication state. A node that is still loading
+     * does not know that state and leaves the existing record in place.
      */
     public void makeLast(RdbInfo origin) {
         writer.makeLast(engine.isLoading() ? "" : EndMark.of(origin));
     }
 
-    /** What history the data have that were loaded at the start; null when the file does not tell. */
+    /** Returns the replication state found in the AOF at start-up, or null. */
     public @Nullable RdbInfo origin() {
         return origin;
     }
 
-    /** Lets go of the file, in which everything is. */
+    /** Writes, fsyncs and closes the AOF. */
     public void close() {
         stop();
         started = false;
@@ -304,10 +302,10 @@ public final class AppendOnlyFile implements Feed {
             check = null;
         }
         engine.conditionsChanged();
-        whenLasting.run(); // who waits for it waits in vain
+        whenLasting.run(); // unblocks WAITAOF clients with an error
     }
 
-    /** Forgets everything that was written, for a node that begins anew. */
+    /** Closes the AOF and deletes all its files, when the node is reset. */
     public void beginAnew() {
         close();
         writer.closeRetired();
@@ -331,9 +329,9 @@ public final class AppendOnlyFile implements Feed {
         }
     }
 
-    /** Begins to keep a file of data that are there already. */
+    /** Turns the AOF on for existing data. Returns false on failure. */
     private boolean begin() {
-        cancelRewriting(); // one that was asked for without a file to go on in
+        cancelRewriting(); // a rewrite requested while the AOF was off has no incremental file
         try {
             files.find();
         } catch (CorruptAof | UncheckedIOException e) {
@@ -352,7 +350,7 @@ public final class AppendOnlyFile implements Feed {
         return true;
     }
 
-    /** {@code DEBUG LOADAOF}: loads what is in the files in place of all data; false when there is none, or damage. */
+    /** Implements {@code DEBUG LOADAOF}. Returns false if the AOF is missing or corrupt. */
     public boolean reload() {
         writer.makeLast();
         engine.clear();
@@ -369,7 +367,7 @@ public final class AppendOnlyFile implements Feed {
         return false;
     }
 
-    // ---- what it is told
+    // ---- engine callbacks
 
     @Override
     public int kind() {
@@ -405,13 +403,16 @@ public final class AppendOnlyFile implements Feed {
         }
     }
 
-    /** A replica takes no writes of clients, but one that reads may bring an estimate up to date. */
+    /**
+     * Returns true if a client caused the write. On a replica, a read such as {@code PFCOUNT} can update a cached
+     * value.
+     */
     private boolean isForAClient() {
         Connection asking = engine.running();
         return asking != null && asking.kind() != Caller.Kind.MASTER && asking.kind() != Caller.Kind.NODE;
     }
 
-    /** Nothing more is added to a file that lacks something; the next begins when the turn is over. */
+    /** Stops appending to an AOF that has missed a write, and schedules a rewrite after this iteration. */
     @Override
     public void lostTrack() {
         if (state != State.OFF) {
@@ -427,15 +428,14 @@ public final class AppendOnlyFile implements Feed {
         writer.flush();
     }
 
-    /** For somebody who has his reply before the turn ends: what it promises is kept before this returns. */
+    /** Applies the fsync policy synchronously, for a caller that gets its reply before the iteration ends. */
     public void keepPromise() {
         writer.keepPromise();
     }
 
     /**
-     * For somebody whose reply nobody holds back: tells, between turns, whether what it promises is kept.
-     *
-     * @return null when it is kept already
+     * Returns a condition that becomes true when the writes so far satisfy the fsync policy, or null if they already
+     * do. It must be evaluated between iterations.
      */
     public @Nullable BooleanSupplier promise() {
         return writer.promise();
@@ -443,12 +443,14 @@ public final class AppendOnlyFile implements Feed {
 
     // ---- rewriting
 
-    /** Whether a base is being written. */
     public boolean rewrites() {
         return base != null;
     }
 
-    /** Whether one could be begun now: not with half of a transaction or a script in it, the whole of which follows. */
+    /**
+     * Returns true if a rewrite can start now. Inside a transaction or script it cannot: the base would contain some of
+     * the writes, and the incremental file all of them again.
+     */
     boolean mayRewrite() {
         Connection running = engine.running();
         return !rewrites()
@@ -462,7 +464,7 @@ public final class AppendOnlyFile implements Feed {
         return child.task() != null || saving.inProgress();
     }
 
-    /** Begins as soon as nothing is in the way; who asks for it does not wait for the end of a series of failures. */
+    /** Schedules a rewrite for the earliest opportunity, and clears the backoff from earlier failures. */
     void schedule() {
         scheduled = true;
         limits.succeeded();
@@ -476,7 +478,7 @@ public final class AppendOnlyFile implements Feed {
         }
     }
 
-    /** Begins to write the data as they are now; false when the disk does not take even that. */
+    /** Starts a rewrite. Returns false if it cannot be started. */
     boolean rewrite() {
         scheduled = false;
         if (state == State.ON && !writer.finish()) {
@@ -485,7 +487,7 @@ public final class AppendOnlyFile implements Feed {
         }
         try {
             if (state == State.OFF) {
-                files.find(); // nobody has looked yet, or not since others may have changed them
+                files.find(); // the manifest is unread, or may have changed since it was read
             } else if (state == State.BEGINS) {
                 writer.close();
                 writer.open(files.beginApart(), 0);
@@ -548,7 +550,7 @@ public final class AppendOnlyFile implements Feed {
         limits.failed(engine.monotonicMs());
         writer.baseEnded(false);
         if (state == State.BEGINS) {
-            writer.close(); // what is in it would be of no use
+            writer.close(); // the incremental file is useless without a base
             scheduled = true;
         }
     }
@@ -594,25 +596,25 @@ public final class AppendOnlyFile implements Feed {
         return closedBytes + writer.writtenBytes();
     }
 
-    // ---- how it stands
+    // ---- status
 
-    /** Why clients may not write, in the operating system's words; null when they may. */
+    /** Returns the disk error that blocks writes, or null. */
     @Nullable
     String failure() {
         return state == State.OFF ? null : writer.trouble().why();
     }
 
-    /** Up to which offset of replication everything is in the file and lasts; -1 while none is kept. */
+    /** Returns the replication offset up to which all writes are fsynced, or -1 if the AOF is off. */
     public long lastingOffset() {
         return state == State.ON ? writer.lastingOffset() : -1;
     }
 
-    /** Whether the node may end without the data being lost that only the first base would have. */
+    /** Returns false while the first base is being written, when a shutdown would lose data. */
     public boolean mayEnd() {
         return state != State.BEGINS;
     }
 
-    /** The section {@code Persistence} of {@code INFO}. */
+    /** Writes the {@code Persistence} section of {@code INFO}. */
     public void writeInfo(InfoText out) {
         AofBase running = base;
         saving.writeInfo(out);
@@ -628,7 +630,7 @@ public final class AppendOnlyFile implements Feed {
                 .add("aof_last_cow_size", 0)
                 .add("module_fork_in_progress", 0)
                 .add("module_fork_last_cow_size", 0);
-        if (state != State.OFF || config.flag(ConfigKey.APPENDONLY)) { // which is loaded, or about to be
+        if (state != State.OFF || config.flag(ConfigKey.APPENDONLY)) { // also while the AOF is being loaded
             out.add("aof_current_size", currentBytes())
                     .add("aof_base_size", rewrittenBytes)
                     .add("aof_pending_rewrite", scheduled ? 1 : 0)

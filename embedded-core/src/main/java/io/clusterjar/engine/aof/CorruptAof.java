@@ -1,6 +1,8 @@
 package io.clusterjar.engine.aof;
 
-/** An append-only file that cannot be loaded, in Redis' words; names the file and, where it is known, the byte. */
+/**
+ * Thrown if an AOF cannot be loaded. The message uses Redis' wording and gives the file and, if known, the byte offset.
+ */
 public final class CorruptAof extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

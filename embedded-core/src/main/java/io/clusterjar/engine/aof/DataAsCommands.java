@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes data as the shortest commands that make them: the base of an append-only file without an RDB. Large
- * collections are made in steps of 64 elements, as by Redis, so that no request is as long as they are.
+ * Writes a data set as the commands that recreate it, for an AOF base without an RDB preamble. As in Redis, collections
+ * are written 64 elements per command, which bounds the command size.
  */
 final class DataAsCommands implements DataWriter {
     private static final int ELEMENTS_A_COMMAND = 64;
@@ -41,12 +41,10 @@ final class DataAsCommands implements DataWriter {
         this.sink = sink;
     }
 
-    /** The libraries of functions. */
     void functions(Collection<byte[]> sources) {
         sources.forEach(source -> command("FUNCTION", "LOAD", source));
     }
 
-    /** Says when it was written. */
     void annotate(long seconds) {
         out.raw("#TS:" + seconds + "\r\n");
     }
@@ -101,7 +99,7 @@ final class DataAsCommands implements DataWriter {
         }
     }
 
-    /** A long one goes part by part, for it may take much less than it shows. */
+    /** Writes a large string in chunks, because its stored form may be much smaller than its length. */
     private void string(byte[] key, StringValue text) {
         int length = text.lengthBytes();
         if (length < CHUNK_BYTES) {
@@ -154,7 +152,7 @@ final class DataAsCommands implements DataWriter {
             }
             flushIfLong();
         }
-        if (stream.length() == 0) { // made by an entry that goes at once
+        if (stream.length() == 0) { // create the empty stream by adding an entry with MAXLEN 0
             command("XADD", key, "MAXLEN", "0", "0-1", "x", "y");
         }
         command(
@@ -196,7 +194,7 @@ final class DataAsCommands implements DataWriter {
         }
     }
 
-    /** A command of words that are text or bytes. */
+    /** Writes a command whose arguments are strings or byte arrays. */
     private void command(Object... words) {
         out.array(words.length);
         for (Object word : words) {

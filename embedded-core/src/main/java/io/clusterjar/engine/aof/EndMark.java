@@ -5,9 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last line of a log whose node ended in order: how far its data were in which history of replication, so that the
- * node can go on with its master, or its replicas with it. It is a comment, which Redis passes over; where anything was
- * written after it, it means nothing any more.
+ * The annotation that ends an AOF after a clean shutdown. It records the replication ID and offset, which allows
+ * partial resyncs after a restart. Redis ignores it, and it is invalid once anything follows it.
  */
 final class EndMark {
     private static final String BEGIN = "#history ";
@@ -15,7 +14,7 @@ final class EndMark {
 
     private EndMark() {}
 
-    /** The line for data of {@code origin}; empty when their history is not known. */
+    /** Returns the annotation line, or empty if the replication ID is unknown. */
     static String of(RdbInfo origin) {
         return origin.replicationId() == null
                 ? ""
@@ -23,7 +22,7 @@ final class EndMark {
                         + "\r\n";
     }
 
-    /** What {@code line} tells; null when it is another comment. */
+    /** Parses the line. Returns null for any other annotation. */
     static @Nullable RdbInfo read(String line) {
         String[] words =
                 line.startsWith(BEGIN) ? line.substring(BEGIN.length()).strip().split(" ") : new String[0];

@@ -1,9 +1,9 @@
 package io.clusterjar.engine.aof;
 
 /**
- * A place between two commands of an append-only file.
+ * A position between two commands of an AOF.
  *
- * @param file the name of the increment
- * @param offsetBytes where the next command begins there
+ * @param file the name of the incremental file
+ * @param offsetBytes the offset of the next command in that file
  */
 public record Position(String file, long offsetBytes) {}

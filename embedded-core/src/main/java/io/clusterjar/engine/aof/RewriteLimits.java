@@ -1,6 +1,6 @@
 package io.clusterjar.engine.aof;
 
-/** After three failures in a row nobody rewrites by himself for a minute, then for two, four, up to an hour. */
+/** Exponential backoff for automatic rewrites: one minute after three consecutive failures, doubling up to an hour. */
 final class RewriteLimits {
     private static final int TOLERATED = 3;
     private static final int MAX_MINUTES = 60;
@@ -8,7 +8,6 @@ final class RewriteLimits {
 
     private long failures;
     private int minutes;
-    /** When the wait is over. */
     private long untilMs;
 
     void succeeded() {
@@ -17,7 +16,6 @@ final class RewriteLimits {
         untilMs = 0;
     }
 
-    /** Each failure after a wait makes the next one longer. */
     void failed(long nowMs) {
         failures++;
         if (failures >= TOLERATED) {
@@ -30,7 +28,6 @@ final class RewriteLimits {
         return failures;
     }
 
-    /** Whether one has to wait. */
     boolean hold(long nowMs) {
         return nowMs < untilMs;
     }

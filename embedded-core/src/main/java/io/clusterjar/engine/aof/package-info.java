@@ -1,7 +1,7 @@
 /**
- * The append-only file: what changes the data is written down as it happens, made to last as often as
- * {@code appendfsync} says, rewritten when it has become long, and done again at the node's start. Knows the engine and
- * the disk; replication only by its offset.
+ * The append-only file: writing, fsync policies, rewriting and loading, in the multi-part format of Redis 7.
+ * {@link io.clusterjar.engine.aof.AppendOnlyFile} is the entry point. The package depends on the engine and the disk,
+ * and must not depend on replication beyond its offset.
  */
 @NullMarked
 package io.clusterjar.engine.aof;
