@@ -11,104 +11,98 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a command as its handler sees it: words in, reply out, the key space between. Valid during the call only.
+ * The context of one command execution: arguments, reply and keyspace access. Valid only while the handler runs.
  *
- * <p>Words are addressed by index, 0 being the command's name. A look-up treats a key whose time has come as missing
- * and, on a master, deletes it and propagates that.
+ * <p>Arguments are addressed by index; 0 is the command name. Lookups treat an expired key as missing. On a master they
+ * also delete it and propagate the deletion.
  */
 public interface Call {
-    /** The words of the request. */
     Args args();
 
-    /** Where the reply goes. */
     Reply reply();
 
-    /** The client's database. */
+    /** Returns the client's selected database. */
     Database db();
 
-    /** Database {@code index}; {@link CommandError} {@code DB index is out of range} when there is none. */
+    /** Returns a database by index. Throws {@link CommandError} if the index is out of range. */
     Database db(int index);
 
-    /** Wall time in milliseconds, the same during the whole command, transaction or script. */
+    /** Returns the wall-clock time, which is constant for the whole command, transaction or script. */
     long nowMs();
 
-    /** Chance. */
     RandomSource random();
 
-    /** The node's parameters. */
     ServerConfig config();
 
-    /** Whether the node runs in cluster mode. */
     boolean clusterEnabled();
 
     /**
-     * Whether the call comes from the master's stream or from the log: then it is carried out as it was there, whatever
-     * this node's clock and limits say.
+     * Returns true if the command comes from the master or the AOF and must be applied regardless of this node's clock
+     * and limits, like {@code mustObeyClient}.
      */
     default boolean obeysMaster() {
         return false;
     }
 
-    /** Whether a script makes the call. */
     default boolean isOfScript() {
         return false;
     }
 
-    /** Whether the caller may read keys that the request does not name, whatever they are called. */
+    /** Returns true if the caller's ACL rules allow reading every key. */
     default boolean mayReadAnyKey() {
         return true;
     }
 
     /**
-     * Claims memory for what the request asks for, before anything is changed.
+     * Reserves memory for data that will be stored. Call it before modifying anything.
      *
-     * @throws CommandError when there is not so much
+     * @throws CommandError if there is not enough memory
      */
     default void claim(long bytes) {}
 
-    /** Whether there is memory for so many bytes that only the reply needs. */
+    /** Returns true if there is enough memory for a temporary allocation, such as a reply. */
     default boolean lends(long bytes) {
         return true;
     }
 
-    // ---- look-ups
+    // ---- Lookups
 
-    /** The entry of the key at {@code word} for reading: counted as hit or miss, access time touched. */
+    /** Looks up a key for reading. Counts a hit or miss and updates the access time. */
     @Nullable
     KeyEntry readEntry(int word);
 
-    /** As {@link #readEntry(int)}, but nobody is notified when the key is missing. */
+    /** Same as {@link #readEntry(int)}, but without the key-miss notification. */
     default @Nullable KeyEntry readEntryUntold(int word) {
         return readEntry(word);
     }
 
-    /** The entry of the key at {@code word} for writing. */
+    /** Looks up a key for writing. */
     @Nullable
     KeyEntry writeEntry(int word);
 
-    /** The entry of {@code key} in {@code db} for writing. */
     @Nullable
     KeyEntry writeEntry(Database db, byte[] key);
 
-    /** The entry of {@code key} in {@code db} for reading. */
     @Nullable
     KeyEntry readEntry(Database db, byte[] key);
 
-    /** The entry at {@code word} with no effect at all: no hit, no miss, no access time, no deletion. */
+    /** Looks up a key without side effects: no statistics, access time update or deletion. */
     @Nullable
     KeyEntry peekEntry(int word);
 
-    /** The value at {@code word} for reading, or null; {@code WRONGTYPE} when it is another type. */
+    /** Returns the value for reading, or null if the key is missing. Throws {@code WRONGTYPE} for another type. */
     default <T extends Value> @Nullable T read(int word, Class<T> type) {
         return cast(readEntry(word), type);
     }
 
-    /** The value at {@code word} for writing, or null; {@code WRONGTYPE} when it is another type. */
+    /** Returns the value for writing, or null if the key is missing. Throws {@code WRONGTYPE} for another type. */
     default <T extends Value> @Nullable T write(int word, Class<T> type) {
         return castToEdit(writeEntry(word), type);
     }
 
-    /** As {@link #cast}; two entries of the same key give the same value, so that it can be changed through either. */
+    /**
+     * Same as {@link #cast}, but prepares the value for modification. Entries of the same key yield the same object.
+     */
     static <T extends Value> @Nullable T castToEdit(@Nullable KeyEntry entry, Class<T> type) {
         T value = cast(entry, type);
         if (value != null && entry != null) {
@@ -118,7 +112,7 @@ public interface Call {
         return value;
     }
 
-    /** The value of an entry, or null; {@code WRONGTYPE} when it is another type. */
+    /** Returns the entry's value, or null for a null entry. Throws {@code WRONGTYPE} for another type. */
     static <T extends Value> @Nullable T cast(@Nullable KeyEntry entry, Class<T> type) {
         if (entry == null) {
             return null;
@@ -130,98 +124,89 @@ public interface Call {
         return type.cast(value);
     }
 
-    // ---- changes: the store is changed through these or through the value itself; then it is said what changed
+    // ---- Modifications: change the store through these methods or the value itself, then signal the change
 
-    /** Adds or replaces the key at {@code word}. A time to live is forgotten unless {@code keepTtl}. */
+    /** Adds or replaces a key. Clears its TTL unless {@code keepTtl} is set. */
     KeyEntry put(int word, Value value, boolean keepTtl);
 
-    /** Adds or replaces {@code key} in {@code db}. A time to live is forgotten unless {@code keepTtl}. */
     KeyEntry put(Database db, byte[] key, Value value, boolean keepTtl);
 
-    /** Removes the key at {@code word}; whether it was there. Says nothing to anybody. */
+    /** Removes a key without signalling the change. Returns true if it existed. */
     boolean remove(int word);
 
-    /** Removes {@code key} of {@code db}; whether it was there. Says nothing to anybody. */
     boolean remove(Database db, byte[] key);
 
     /**
-     * Says that the key at {@code word} was changed: watching transactions, tracking clients and keyspace notifications
-     * hear it, and clients that wait in a group of a stream when that is gone. {@code dirty} grows by one, so that the
-     * command is propagated.
+     * Signals a modified key to {@code WATCH}, client tracking and keyspace notifications, and to clients blocked in
+     * {@code XREADGROUP} if the stream is gone. Increments {@code dirty}, so the command is propagated.
      *
-     * @param type one of {@link KeyEvent}'s classes
-     * @param event as in {@code __keyevent@0__:<event>}
+     * @param type a {@link KeyEvent} class
+     * @param event the name in {@code __keyevent@0__:<event>}
      */
     void changed(int word, int type, String event);
 
-    /** As {@link #changed(int, int, String)} for any key. */
     void changed(Database db, byte[] key, int type, String event);
 
-    /** Only the keyspace notification. */
+    /** Publishes a keyspace notification only. */
     void notify(Database db, byte[] key, int type, String event);
 
-    /** As {@link #changed(int, int, String)}, but there is no notification, and {@code dirty} stays. */
+    /** Same as {@link #changed(int, int, String)}, but without a notification or a {@code dirty} increment. */
     void touched(Database db, byte[] key);
 
-    /**
-     * Says that the stream at {@code word} has something new for clients that wait: their calls are made again. A key
-     * that is added needs no word.
-     */
+    /** Retries the clients that are blocked on a stream. Not needed for a newly added key. */
     void awaken(int word);
 
-    /**
-     * Says that all keys of some databases are about to go: watching transactions hear it, and tracking clients do,
-     * once, even when there is none.
-     */
+    /** Signals an imminent flush to {@code WATCH} and, once, to tracking clients, even if there are no keys. */
     void flushing(List<Database> going);
 
-    /** Says that {@code FLUSHALL} is done: what is saved of the keys is void. */
+    /** Signals that {@code FLUSHALL} has completed, which makes saved data obsolete. */
     default void flushedAll() {}
 
-    /** Says that the keys of two databases are about to be exchanged: watching transactions hear it. */
+    /** Signals an imminent {@code SWAPDB} to {@code WATCH}. */
     void swapping(Database first, Database second);
 
-    /**
-     * Says that keys have come to {@code db} by other ways than {@link #put}: clients that wait for them are served.
-     */
+    /** Serves the clients blocked on keys that entered {@code db} other than through {@link #put}. */
     void databaseFilled(Database db);
 
-    /** Counts values, or keys of flushed databases, that Redis would free on another thread. */
+    /** Counts values, or keys of flushed databases, that Redis would free in the background. */
     void lazilyFreed(long objects);
 
-    /** Counts further changes; 0 changes mean that nothing is propagated. */
+    /** Adds to the change counter. A command without changes is not propagated. */
     void dirty(long changes);
 
-    // ---- propagation: the words themselves go out when anything is dirty, unless one of these was called
+    // ---- Propagation: by default, the request itself is propagated if it made changes
 
-    /** Propagates {@code words} instead of the request. */
+    /** Propagates the given command instead of the request. */
     void propagateAs(byte[]... words);
 
-    /** Propagates {@code words} after what is propagated already; with {@link #propagateNothing()} only these. */
+    /**
+     * Propagates an additional command, like {@code alsoPropagate}. Combine with {@link #propagateNothing()} to omit
+     * the request.
+     */
     void propagateAlso(byte[]... words);
 
-    /** Does not propagate the request. */
+    /** Prevents propagation of the request itself. */
     void propagateNothing();
 
-    // ---- waiting
+    // ---- Blocking
 
     /**
-     * Waits until one of the keys at words {@code firstKey} to {@code lastKey} holds a value of {@code type}, then the
-     * whole call is made again. At the deadline the reply is a null array; where nobody may wait (transactions, scripts)
-     * it is that at once, or a null string if the command's flags say so.
+     * Blocks the client until one of the keys at arguments {@code firstKey} to {@code lastKey} holds a value of
+     * {@code type}, then executes the command again. A timeout replies with a null array. Where blocking is not allowed
+     * (transactions and scripts), the reply is immediate, and is a null string for {@link CommandFlag#NULL_STRING}.
      *
-     * @param timeoutMs 0 waits for ever
+     * @param timeoutMs 0 blocks indefinitely
      */
     CallOutcome waitForKeys(int firstKey, int lastKey, ValueType type, long timeoutMs);
 
     /**
-     * As {@link #waitForKeys(int, int, ValueType, long)}, but other words are called again.
+     * Same as {@link #waitForKeys(int, int, ValueType, long)}, but retries with different arguments.
      *
-     * @param again the call to be made; its keys are where they are in this one
-     * @param whenGone whether the call is made again as well when a key is removed or gets a value of another type
+     * @param again the command to retry, with its keys at the same positions
+     * @param whenGone true to retry also when a key is deleted or changes its type
      */
     CallOutcome waitForKeys(Args again, int firstKey, int lastKey, ValueType type, long timeoutMs, boolean whenGone);
 
-    /** No reply at all. */
+    /** Completes the command without a reply. */
     CallOutcome noReply();
 }

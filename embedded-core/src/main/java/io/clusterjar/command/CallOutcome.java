@@ -1,11 +1,10 @@
 package io.clusterjar.command;
 
 /**
- * What became of a call. Handlers cannot make one: the methods of {@link Reply} and {@link Call} give it, so that a
- * path that forgets to answer does not compile.
+ * The result of a command handler. Handlers obtain it from {@link Reply} or {@link Call}, so a code path that forgets
+ * to reply does not compile.
  */
 public final class CallOutcome {
-    /** The reply is written. */
     static final CallOutcome REPLIED = new CallOutcome("REPLIED");
 
     private final String name;
@@ -14,7 +13,7 @@ public final class CallOutcome {
         this.name = name;
     }
 
-    /** For the engine, which alone knows the outcomes that are no reply. */
+    /** Creates an outcome other than a reply. For use by the engine only. */
     public static CallOutcome internal(String name) {
         return new CallOutcome(name);
     }

@@ -1,67 +1,59 @@
 package io.clusterjar.command;
 
-/** Flags of a command as bits, under the names that {@code COMMAND} shows. */
+/** Command flags as bits. Flags that {@code COMMAND} reports have their Redis names. */
 public final class CommandFlag {
-    /** Changes the key space. */
     public static final int WRITE = 1;
-    /** Only reads keys. */
     public static final int READONLY = 1 << 1;
-    /** Refused when memory is short. */
+    /** Rejected when the node is out of memory. */
     public static final int DENYOOM = 1 << 2;
-    /** For administrators. */
     public static final int ADMIN = 1 << 3;
-    /** Publishes or subscribes. */
     public static final int PUBSUB = 1 << 4;
-    /** Not within scripts. */
+    /** Not allowed in scripts. */
     public static final int NOSCRIPT = 1 << 5;
-    /** May block its client. */
     public static final int BLOCKING = 1 << 6;
-    /** Served while loading. */
+    /** Allowed while the data set is loading. */
     public static final int LOADING = 1 << 7;
-    /** Served by a replica with stale data. */
+    /** Allowed on a replica with stale data. */
     public static final int STALE = 1 << 8;
-    /** Constant or logarithmic time. */
+    /** Runs in constant or logarithmic time. */
     public static final int FAST = 1 << 9;
-    /** Key positions depend on arguments. */
+    /** Key positions depend on the arguments. */
     public static final int MOVABLEKEYS = 1 << 10;
-    /** Served before authentication. */
+    /** Allowed before authentication. */
     public static final int NO_AUTH = 1 << 11;
-    /** Refused in a transaction. */
+    /** Not allowed in a transaction. */
     public static final int NO_MULTI = 1 << 12;
-    /** Served while a script runs too long. */
+    /** Allowed while a script is busy. */
     public static final int ALLOW_BUSY = 1 << 13;
-    /** Acts as if ASKING had been sent. */
     public static final int ASKING = 1 << 14;
-    /** Not shown to MONITOR. */
     public static final int SKIP_MONITOR = 1 << 15;
-    /** Not in the slow log. */
     public static final int SKIP_SLOWLOG = 1 << 16;
-    /** Refused while a replica loads beside serving. */
+    /** Rejected while a replica loads asynchronously ({@code repl-diskless-load swapdb}). */
     public static final int NO_ASYNC_LOADING = 1 << 17;
-    /** May be called without any key although it has key positions. */
+    /** Has key specifications, but can be called without keys. */
     public static final int NO_MANDATORY_KEYS = 1 << 18;
-    /** Guarded by an enable-... parameter. */
+    /** Guarded by an {@code enable-*} parameter. */
     public static final int PROTECTED = 1 << 19;
-    /** May be replicated although it writes nothing. */
+    /** Can be replicated although it is not a write command. */
     public static final int MAY_REPLICATE = 1 << 20;
-    /** Exists in Sentinel too. */
+    /** Also available in Sentinel. */
     public static final int SENTINEL = 1 << 21;
 
-    /** Meets keys that no rule can name beforehand. */
+    /** Accesses keys that its arguments do not name. */
     public static final int TOUCHES_ARBITRARY_KEYS = 1 << 22;
-    /** Answers a wait that is not allowed with a null string, not a null array. */
+    /** Replies with a null string instead of a null array where blocking is not allowed. */
     public static final int NULL_STRING = 1 << 23;
-    /** Counts as a use of its keys even for clients whose commands do not. */
+    /** Updates the access time of its keys even under {@code CLIENT NO-TOUCH}. */
     public static final int ALWAYS_TOUCHES = 1 << 24;
-    /** Names channels of a slot where others name keys. */
+    /** Has shard channels in its key positions. */
     public static final int SHARD_CHANNELS = 1 << 25;
-    /** Moves keys between nodes: it may meet some of them only. */
+    /** Migrates keys between nodes, so some of its keys can be missing. */
     public static final int MOVES_KEYS = 1 << 26;
-    /** Loads code: guarded by {@code enable-module-command} where it is {@link #PROTECTED}. */
+    /** Loads code. If also {@link #PROTECTED}, it is guarded by {@code enable-module-command}. */
     public static final int MODULES = 1 << 27;
-    /** What comes over its connection from then on is not one reply to each request. */
+    /** Ends the one-reply-per-request exchange on its connection. */
     public static final int STREAMS = 1 << 28;
-    // The bits that are left are the gate's own.
+    // The remaining bits are reserved for the command checks.
 
     private CommandFlag() {}
 }

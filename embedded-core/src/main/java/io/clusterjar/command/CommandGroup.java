@@ -2,20 +2,20 @@ package io.clusterjar.command;
 
 import io.clusterjar.protocol.Args;
 
-/** A group of commands: its rows, and the switch from row to handler. */
+/** A group of command definitions and the dispatch to their handlers. */
 public interface CommandGroup {
-    /** All rows, containers before their subcommands. */
+    /** Returns all definitions, containers before their subcommands. */
     CommandRow[] rows();
 
     /**
-     * By which flags a request is judged whose command is a {@link CommandTrait#SCRIPT}.
+     * Returns the effective flags for a request to a {@link CommandTrait#SCRIPT} command.
      *
-     * @param own those of its command, and perhaps further bits that stay as they are
+     * @param own the command's flags, possibly with additional bits that must be preserved
      */
     default int flags(CommandRow row, Args args, int own) {
         return own;
     }
 
-    /** Runs the call of {@code row}, which is one of {@link #rows()}. */
+    /** Executes a command of this group. */
     CallOutcome run(CommandRow row, Call call);
 }

@@ -1,16 +1,14 @@
 package io.clusterjar.command;
 
-/** A row of the command table: each group is an enum of rows. */
+/** An entry of the command table. Each command group declares its entries as an enum. */
 public interface CommandRow {
-    /** What the row says. */
     CommandSpec spec();
 
-    /** What sets it apart from all others. */
     default CommandTrait trait() {
         return CommandTrait.NONE;
     }
 
-    /** What of a request must not be shown to others. */
+    /** Returns the rule that selects the arguments to redact. */
     default Secrets secrets() {
         return Secrets.NONE;
     }

@@ -2,7 +2,7 @@ package io.clusterjar.command;
 
 import java.util.List;
 
-/** One row of the command table: {@code COMMAND}, access rules, redirects and the order of checks all read it. */
+/** The metadata of one command: the single source for {@code COMMAND}, ACL rules, redirects and command checks. */
 public final class CommandSpec {
     private final String name;
     private final int arity;
@@ -20,15 +20,7 @@ public final class CommandSpec {
         soleKey = has(CommandFlag.MOVABLEKEYS) ? 0 : soleKeyOf(keys);
     }
 
-    /**
-     * A row whose further categories follow from its flags, as in Redis.
-     *
-     * @param name lower case; a subcommand is named {@code container|sub}
-     * @param arity number of words, the name included; negative when that is the least number
-     * @param flags bits of {@link CommandFlag}
-     * @param categories bits of {@link AclCategory} beside those that follow from the flags
-     * @param keys where its keys are; none when it has none
-     */
+    /** Creates a specification. As in Redis, the flags imply further ACL categories. */
     public static CommandSpec of(String name, int arity, int flags, int categories, KeySpec... keys) {
         return new CommandSpec(name, arity, flags, AclCategory.implied(flags, categories), List.of(keys));
     }
@@ -43,47 +35,45 @@ public final class CommandSpec {
         return 0;
     }
 
-    /** Lower case; a subcommand is named {@code container|sub}. */
+    /** Returns the lower-case name. A subcommand is named {@code container|sub}. */
     public String name() {
         return name;
     }
 
-    /** Number of words, the name included; negative when that is the least number. */
+    /** Returns the argument count, including the command name. A negative value is a minimum. */
     public int arity() {
         return arity;
     }
 
-    /** Bits of {@link CommandFlag}. */
+    /** Returns the {@link CommandFlag} bits. */
     public int flags() {
         return flags;
     }
 
-    /** Bits of {@link AclCategory}, explicit ones and those that follow from the flags. */
+    /** Returns the explicit and implied {@link AclCategory} bits. */
     public int categories() {
         return categories;
     }
 
-    /** Where its keys are; empty when it has none. */
     public List<KeySpec> keys() {
         return keys;
     }
 
-    /** Word of the only key of a command with exactly one key at a fixed place, else 0. */
+    /** Returns the argument index of the key if there is exactly one, at a fixed position; otherwise 0. */
     public int soleKey() {
         return soleKey;
     }
 
-    /** Whether it has key positions, so that a cluster has a say. */
+    /** Returns true if the command can have keys and is therefore subject to cluster redirects. */
     public boolean keyed() {
         return !keys.isEmpty() || has(CommandFlag.MOVABLEKEYS);
     }
 
-    /** Whether {@code count} words are as many as it takes. */
     public boolean takes(int count) {
         return arity >= 0 ? count == arity : count >= -arity;
     }
 
-    /** Whether all of {@code flag}'s bits are set. */
+    /** Returns true if all bits of {@code flag} are set. */
     public boolean has(int flag) {
         return (flags & flag) == flag;
     }

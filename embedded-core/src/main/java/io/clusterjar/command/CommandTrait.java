@@ -1,27 +1,23 @@
 package io.clusterjar.command;
 
-/** What sets a few commands apart from all others, so that the gate and the engine treat them in their own way. */
+/** Identifies the few commands that the command checks and the engine handle specially. */
 public enum CommandTrait {
-    /** Nothing: nearly all. */
     NONE,
-    /** Ends a transaction and runs it: what is asked of it is asked of all that it runs. */
+    /** Subject to the checks of all queued commands. */
     EXEC,
-    /** Ends a transaction without running it. */
     DISCARD,
-    /** Begins a transaction. */
     MULTI,
-    /** Watches keys for a transaction. */
     WATCH,
-    /** Leaves; not queued in a transaction. */
+    /** Not queued in a transaction. */
     QUIT,
-    /** Makes the connection as it was at first; not queued in a transaction. */
+    /** Not queued in a transaction. */
     RESET,
-    /** Answered to subscribers, too. */
+    /** Also allowed in subscriber mode. */
     PING,
     /** Subscribes or unsubscribes. */
     SUBSCRIBING,
-    /** Says something that holds for the next command only. */
+    /** Sets state that applies to the next command only. */
     ASKING,
-    /** Runs a script: what is asked of it depends on which one, see {@link CommandGroup#flags}. */
+    /** Runs a script whose flags determine the checks; see {@link CommandGroup#flags}. */
     SCRIPT
 }

@@ -4,11 +4,10 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 import io.clusterjar.store.EncodingLimits;
 
-/** The limits of compact encodings as the configuration says them at this moment. */
+/** Reads the current limits of the compact encodings from the configuration. */
 public final class Encodings {
     private Encodings() {}
 
-    /** All of them. */
     public static EncodingLimits limits(ServerConfig config) {
         return new EncodingLimits(
                 clamp(config, ConfigKey.HASH_MAX_LISTPACK_ENTRIES),
@@ -21,7 +20,6 @@ public final class Encodings {
                 clamp(config, ConfigKey.LIST_MAX_LISTPACK_SIZE));
     }
 
-    /** {@code list-max-listpack-size} alone. */
     public static int listNodeLimit(ServerConfig config) {
         return clamp(config, ConfigKey.LIST_MAX_LISTPACK_SIZE);
     }

@@ -5,11 +5,11 @@ import io.clusterjar.store.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A collection that a command makes of others before anybody sees it, and that may become larger than anything that was
- * sent. Whenever it has doubled it is asked whether there is as much memory again; what is small never asks.
+ * A memory guard for a collection that a command builds, which can be much larger than the request. It checks for free
+ * memory each time the collection has doubled. Small collections are never checked.
  */
 public final class Growth {
-    /** What an element takes beside its bytes, about. */
+    /** Approximate overhead per element. */
     private static final int ELEMENT_BYTES = 48;
 
     private final Call call;
@@ -25,20 +25,20 @@ public final class Growth {
         this.stays = stays;
     }
 
-    /** Of a value that is about to be stored. */
+    /** Creates a budget for a value that will be stored. */
     public static Growth toStore(Call call, Value made) {
         return new Growth(call, made, true);
     }
 
-    /** Of elements that are gathered for a reply alone, in a value or, when that is null, otherwise. */
+    /** Creates a budget for temporary elements. The value is null if they are not collected in a {@link Value}. */
     public static Growth toReply(Call call, @Nullable Value made) {
         return new Growth(call, made, false);
     }
 
     /**
-     * An element of so many bytes was added, or was there already.
+     * Accounts for an element, which can be a duplicate.
      *
-     * @throws CommandError when there is no memory for more; nothing has been changed so far
+     * @throws CommandError if memory is exhausted; the keyspace is still unchanged
      */
     public void add(int lengthBytes) {
         addedBytes += lengthBytes + ELEMENT_BYTES;

@@ -10,18 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The reply of a container's {@code HELP}, in Redis' words. They are read anew for each, for hardly anybody asks. */
+/** The {@code HELP} replies of container commands, with Redis' text. Rarely used, so the resource is not cached. */
 public final class Help {
     private static final String RESOURCE = "help.txt";
 
     private Help() {}
 
-    /** Replies with what {@code container}'s subcommands do. */
     public static CallOutcome reply(Call call, String container) {
         List<String> lines = lines(container);
         Reply reply = call.reply();
         reply.array(lines.size() + 3);
-        String called = call.args().text(0).toUpperCase(Locale.ROOT); // a container may have another name for clients
+        String called = call.args().text(0).toUpperCase(Locale.ROOT); // The container may have been renamed.
         reply.status(called + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");
         lines.forEach(reply::status);
         reply.status("HELP");

@@ -1,34 +1,34 @@
 package io.clusterjar.command;
 
-/** Classes of keyspace notifications: the bits that {@code notify-keyspace-events} has as a number, and its letters. */
+/** Keyspace notification classes as bits, each with its {@code notify-keyspace-events} letter. */
 public final class KeyEvent {
     /** K: publish to {@code __keyspace@db__:key}. */
     public static final int KEYSPACE = 1;
     /** E: publish to {@code __keyevent@db__:event}. */
     public static final int KEYEVENT = 1 << 1;
-    /** g. */
+    /** {@code g}. */
     public static final int GENERIC = 1 << 2;
-    /** $. */
+    /** {@code $}. */
     public static final int STRING = 1 << 3;
-    /** l. */
+    /** {@code l}. */
     public static final int LIST = 1 << 4;
-    /** s. */
+    /** {@code s}. */
     public static final int SET = 1 << 5;
-    /** h. */
+    /** {@code h}. */
     public static final int HASH = 1 << 6;
-    /** z. */
+    /** {@code z}. */
     public static final int ZSET = 1 << 7;
-    /** x. */
+    /** {@code x}. */
     public static final int EXPIRED = 1 << 8;
-    /** e. */
+    /** {@code e}. */
     public static final int EVICTED = 1 << 9;
-    /** t. */
+    /** {@code t}. */
     public static final int STREAM = 1 << 10;
-    /** m. */
+    /** {@code m}. */
     public static final int KEY_MISS = 1 << 11;
-    /** d. */
+    /** {@code d}. */
     public static final int MODULE = 1 << 13;
-    /** n. */
+    /** {@code n}. */
     public static final int NEW = 1 << 14;
 
     private KeyEvent() {}

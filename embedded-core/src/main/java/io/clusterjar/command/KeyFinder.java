@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Finds the keys of a request by the key specifications of its command: redirects, {@code COMMAND GETKEYS}, access
- * rules and waiting all ask it. Reused from request to request; costs next to nothing for a command with one key.
+ * Extracts the keys of a request from its command's key specifications, for redirects, {@code COMMAND GETKEYS}, ACL
+ * checks and blocking. Instances are reused between requests. Single-key commands take a fast path.
  */
 public final class KeyFinder {
     private int[] words = new int[8];
@@ -16,22 +16,16 @@ public final class KeyFinder {
     private int count;
     private boolean invalid;
 
-    /** An empty finder. */
     public KeyFinder() {}
 
-    /**
-     * Looks for the keys of {@code args}.
-     *
-     * @return how many there are; 0 also when the words make no sense, see {@link #invalid()}
-     */
+    /** Finds the keys and returns their number. Returns 0 for malformed arguments; see {@link #invalid()}. */
     public int find(CommandSpec command, Args args) {
         return find(command, args, false);
     }
 
     /**
-     * As {@link #find}, but without the keys that a request names in vain: of several words STORE and STOREDIST of a
-     * {@code GEORADIUS} only the last counts. Redirects and tracking go by these, {@code COMMAND GETKEYS} by the
-     * others.
+     * Same as {@link #find}, but omits overridden keys: in {@code GEORADIUS} only the last STORE or STOREDIST applies.
+     * Redirects and tracking use this method; {@code COMMAND GETKEYS} reports all keys.
      */
     public int findUsed(CommandSpec command, Args args) {
         return find(command, args, true);
@@ -65,8 +59,8 @@ public final class KeyFinder {
     }
 
     /**
-     * As Redis looks again when the words do not fit, though the command will refuse them: a count is what its first
-     * digits say, and nothing is known of what would be done with the keys.
+     * Falls back to lenient parsing as Redis does, although the command will reject the arguments. The key count is
+     * read from its leading digits, and the keys have no flags.
      */
     private void findRoughly(CommandSpec command, Args args) {
         for (KeySpec spec : command.keys()) {
@@ -101,7 +95,7 @@ public final class KeyFinder {
         return number;
     }
 
-    /** Adds the keys that a specification of a common shape names. */
+    /** Adds the keys of a range, counted or keyword specification. */
     public void findAs(KeySpec spec, Args args) {
         if (spec instanceof KeySpec.Range range) {
             range(args, range.index(), range.last(), range.step(), range.limit(), range.flags());
@@ -112,25 +106,21 @@ public final class KeyFinder {
         }
     }
 
-    /** How many keys the last search found. */
     public int count() {
         return count;
     }
 
-    /** The word of key {@code i}. */
+    /** Returns the argument index of key {@code i}. */
     public int word(int i) {
         return words[i];
     }
 
-    /** What is done with key {@code i} at most: bits of {@link io.clusterjar.command.KeyFlag}. */
+    /** Returns the widest {@link io.clusterjar.command.KeyFlag} bits that can apply to key {@code i}. */
     public int flags(int i) {
         return flags[i];
     }
 
-    /**
-     * What is done with key {@code i} given the options of {@code args}, in which the keys of {@code command} were
-     * found.
-     */
+    /** Returns the flags of key {@code i} for the options in {@code args}, which must be the last request searched. */
     public int flags(int i, CommandSpec command, Args args) {
         if ((flags[i] & KeyFlag.VARIABLE_FLAGS) != 0) {
             for (KeySpec spec : command.keys()) {
@@ -142,7 +132,7 @@ public final class KeyFinder {
         return flags[i];
     }
 
-    /** Whether the last search failed because the words do not fit the specification. */
+    /** Returns true if the arguments of the last search did not match the specification. */
     public boolean invalid() {
         return invalid;
     }
@@ -199,7 +189,7 @@ public final class KeyFinder {
         }
     }
 
-    /** Adds the key at {@code word}; for rules of commands. */
+    /** Adds a key. Called by {@link KeyRule} implementations. */
     public void add(int word, int keyFlags) {
         if (count == words.length) {
             words = Arrays.copyOf(words, count * 2);

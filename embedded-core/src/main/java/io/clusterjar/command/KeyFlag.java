@@ -1,10 +1,10 @@
 package io.clusterjar.command;
 
-/** What a command does with a key, as bits, under the names that {@code COMMAND INFO} shows. */
+/** Key specification flags as bits, named as in {@code COMMAND INFO}. */
 public final class KeyFlag {
     /** Reads the value only. */
     public static final int RO = 1;
-    /** Reads and changes the value. */
+    /** Reads and modifies the value. */
     public static final int RW = 1 << 1;
     /** Overwrites the value. */
     public static final int OW = 1 << 2;
@@ -12,17 +12,17 @@ public final class KeyFlag {
     public static final int RM = 1 << 3;
     /** Returns or uses the value. */
     public static final int ACCESS = 1 << 4;
-    /** Changes the value. */
+    /** Updates existing data in the value. */
     public static final int UPDATE = 1 << 5;
-    /** Adds to the value. */
+    /** Adds data to the value. */
     public static final int INSERT = 1 << 6;
-    /** Takes from the value. */
+    /** Removes data from the value. */
     public static final int DELETE = 1 << 7;
-    /** Is no key but is routed like one. */
+    /** Not a key, but routed like one. */
     public static final int NOT_KEY = 1 << 8;
-    /** More keys may exist than found. */
+    /** The specification may not find all keys. */
     public static final int INCOMPLETE = 1 << 9;
-    /** Arguments may make it less than said. */
+    /** The actual flags depend on the arguments and can be narrower. */
     public static final int VARIABLE_FLAGS = 1 << 10;
 
     private KeyFlag() {}

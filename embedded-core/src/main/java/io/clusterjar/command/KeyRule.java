@@ -2,14 +2,14 @@ package io.clusterjar.command;
 
 import io.clusterjar.protocol.Args;
 
-/** Finds the keys of a command whose positions no {@link KeySpec} of a common shape can tell. */
+/** Custom key extraction for a command that no standard {@link KeySpec} describes, like Redis' {@code getkeys_proc}. */
 @FunctionalInterface
 public interface KeyRule {
     /**
-     * Gives the words of the keys to {@code finder}.
+     * Adds the key positions to {@code finder}.
      *
-     * @param shown what {@code COMMAND INFO} says of these keys
-     * @param used whether keys are left out that the request names in vain
+     * @param shown the specification that {@code COMMAND INFO} reports
+     * @param used true to omit keys that a later option overrides
      */
     void find(KeyFinder finder, Args args, KeySpec shown, boolean used);
 }

@@ -5,9 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Sorts no more of a list than a part of it: Bentley and McIlroy's quicksort, which goes on only where something is
- * wanted. It is not stable; Redis sorts so when it wants a few of many, and which of several equal elements it shows,
- * and in which order, follows from each of these steps.
+ * Bentley and McIlroy's quicksort, restricted to the partitions that overlap a range, like Redis' {@code pqsort}. The
+ * sort is unstable, so every step must match Redis to return equal elements in the same order.
  */
 public final class PartialSort {
     private static final int INSERTION_BELOW = 7;
@@ -15,7 +14,7 @@ public final class PartialSort {
 
     private PartialSort() {}
 
-    /** Sorts {@code list} so far that its elements {@code from}, and those up to before {@code to}, are right. */
+    /** Sorts until the elements in {@code [from, to)} are in their final positions. */
     public static <T> void sort(List<T> list, Comparator<T> order, int from, int to) {
         sort(list, 0, list.size(), order, from, to);
     }
@@ -25,7 +24,7 @@ public final class PartialSort {
         while (behind - first >= INSERTION_BELOW) {
             Collections.swap(list, first, pivot(list, first, behind - first, order));
             T pivot = list.get(first);
-            int equalLow = first + 1; // elements equal to the pivot gather at both ends
+            int equalLow = first + 1; // Elements equal to the pivot collect at both ends.
             int low = equalLow;
             int high = behind - 1;
             int equalHigh = high;
@@ -72,7 +71,7 @@ public final class PartialSort {
         }
     }
 
-    /** Exchanges {@code count} elements from {@code first} on with the last before {@code end}. */
+    /** Swaps the {@code count} elements starting at {@code first} with the last {@code count} before {@code end}. */
     private static <T> void swapRanges(List<T> list, int first, int end, int count) {
         for (int i = 0; i < count; i++) {
             Collections.swap(list, first + i, end - count + i);

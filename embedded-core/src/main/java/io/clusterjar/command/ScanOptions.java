@@ -4,7 +4,7 @@ import io.clusterjar.base.Glob;
 import io.clusterjar.protocol.Args;
 import org.jspecify.annotations.Nullable;
 
-/** The words of {@code SCAN}, {@code HSCAN}, {@code SSCAN} and {@code ZSCAN}: a cursor, and what follows it. */
+/** The cursor and options of {@code SCAN}, {@code HSCAN}, {@code SSCAN} and {@code ZSCAN}. */
 public final class ScanOptions {
     private static final String INVALID_CURSOR = "ERR invalid cursor";
     private static final long DEFAULT_COUNT = 10;
@@ -19,7 +19,7 @@ public final class ScanOptions {
         this.type = type;
     }
 
-    /** The cursor at {@code word}: unsigned 64 bits, read as C's {@code strtoul} does. */
+    /** Parses an unsigned 64-bit cursor like C's {@code strtoul}. */
     public static long cursor(Args args, int word) {
         String text = args.text(word);
         text = text.indexOf(0) < 0 ? text : text.substring(0, text.indexOf(0));
@@ -39,7 +39,7 @@ public final class ScanOptions {
         }
     }
 
-    /** The options from {@code firstWord} on; {@code TYPE} is one of them if {@code withType}. */
+    /** Parses the options. {@code TYPE} is accepted only if {@code withType} is set. */
     public static ScanOptions of(Args args, int firstWord, boolean withType) {
         long count = DEFAULT_COUNT;
         byte[] pattern = null;
@@ -65,17 +65,16 @@ public final class ScanOptions {
         return new ScanOptions(count, pattern, type);
     }
 
-    /** About how many elements a call shall visit, 1 or more. */
+    /** Returns the approximate number of elements to visit, at least 1. */
     public long count() {
         return count;
     }
 
-    /** Of which type keys must be, in lower case; null for all. */
+    /** Returns the lower-case {@code TYPE} filter, or null. */
     public @Nullable String type() {
         return type;
     }
 
-    /** Whether {@code element} is to be shown. */
     public boolean matches(byte[] element) {
         return pattern == null || Glob.matches(pattern, element);
     }

@@ -4,21 +4,19 @@ import io.clusterjar.protocol.Args;
 import java.util.BitSet;
 
 /**
- * Which words of a request are nobody else's business: where requests are shown or kept, {@value #REDACTED} stands in
- * their place.
+ * Selects the sensitive arguments of a request. They are replaced with {@value #REDACTED} wherever requests are
+ * displayed or recorded.
  */
 @FunctionalInterface
 public interface Secrets {
-    /** What is shown instead. */
     String REDACTED = "(redacted)";
 
-    /** A request without any. */
     Secrets NONE = (args, words) -> {};
 
-    /** Sets the bits of the words that are secret, as far as a request that may be wrong can be understood. */
+    /** Sets the bits of the sensitive arguments. Must tolerate malformed requests. */
     void mark(Args args, BitSet words);
 
-    /** All words from {@code first} on. */
+    /** Redacts all arguments starting at {@code first}. */
     static Secrets from(int first) {
         return (args, words) -> words.set(first, Math.max(first, args.count()));
     }

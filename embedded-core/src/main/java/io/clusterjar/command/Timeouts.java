@@ -5,13 +5,13 @@ import io.clusterjar.base.NotANumber;
 import io.clusterjar.base.Numbers;
 import io.clusterjar.protocol.Args;
 
-/** Reads how long a blocking command may wait. */
+/** Parses the timeouts of blocking commands. A timeout of 0 blocks indefinitely. */
 public final class Timeouts {
     private static final double MAX_MS = 9.2e18;
 
     private Timeouts() {}
 
-    /** The seconds at {@code word}, fractions allowed, as milliseconds rounded up; 0 waits for ever. */
+    /** Parses fractional seconds and rounds up to milliseconds. */
     public static long secondsAsMs(Call call, int word) {
         double ms = seconds(call.args(), word) * 1000;
         if (ms > MAX_MS) {
@@ -21,7 +21,7 @@ public final class Timeouts {
         return inRange(call, timeoutMs);
     }
 
-    /** The whole milliseconds at {@code word}; 0 waits for ever. */
+    /** Parses integer milliseconds. */
     public static long ms(Call call, int word) {
         return inRange(call, Words.integer(call.args(), word, "ERR timeout is not an integer or out of range"));
     }
@@ -36,9 +36,7 @@ public final class Timeouts {
         return timeoutMs;
     }
 
-    /**
-     * Seconds may be greater than a double, as a {@code long double} can be: they are out of range then, not no number.
-     */
+    /** Parses seconds. A value that fits only a {@code long double} is out of range rather than malformed. */
     private static double seconds(Args args, int word) {
         try {
             return Numbers.parseDouble(args.buffer(), args.offset(word), args.length(word));

@@ -4,16 +4,15 @@ import io.clusterjar.base.NotANumber;
 import io.clusterjar.base.Numbers;
 import io.clusterjar.protocol.Args;
 
-/** Reads the words of a request as numbers, with Redis' errors for those that are none. */
+/** Parses numeric arguments and throws Redis' errors for invalid ones. */
 public final class Words {
     private Words() {}
 
-    /** A signed 64-bit integer in its one canonical form. */
+    /** Parses a signed 64-bit integer in canonical form. */
     public static long integer(Args args, int word) {
         return integer(args, word, "ERR value is not an integer or out of range");
     }
 
-    /** A signed 64-bit integer; {@code error} is the reply when it is none. */
     public static long integer(Args args, int word, String error) {
         try {
             return Numbers.parseLong(args.buffer(), args.offset(word), args.length(word));
@@ -22,7 +21,6 @@ public final class Words {
         }
     }
 
-    /** An integer within {@code [min, max]}; {@code error} is the reply when it is none. */
     public static long integer(Args args, int word, long min, long max, String error) {
         long value = integer(args, word, error);
         if (value < min || value > max) {
@@ -31,7 +29,6 @@ public final class Words {
         return value;
     }
 
-    /** A signed integer of 32 bits. */
     public static int shortInteger(Args args, int word) {
         long value = integer(args, word);
         if (value < Integer.MIN_VALUE || value > Integer.MAX_VALUE) {
@@ -41,12 +38,11 @@ public final class Words {
         return (int) value;
     }
 
-    /** A floating point number, {@code inf} allowed, {@code nan} not. */
+    /** Parses a double. Accepts {@code inf} and rejects {@code nan}. */
     public static double number(Args args, int word) {
         return number(args, word, "ERR value is not a valid float");
     }
 
-    /** A floating point number, {@code inf} allowed, {@code nan} not; {@code error} is the reply when it is none. */
     public static double number(Args args, int word, String error) {
         try {
             return Numbers.parseDouble(args.buffer(), args.offset(word), args.length(word));

@@ -1,5 +1,7 @@
 /**
- * What a command is: its row, its keys, its call and its outcome. The groups live in the rooms below this one's name.
+ * The command model. A handler receives a {@link Call} and writes a {@link Reply}; {@link CommandSpec} and
+ * {@link KeySpec} hold the metadata. Each subpackage implements one {@link CommandGroup}. Must not depend on
+ * connections or the engine core.
  */
 @NullMarked
 package io.clusterjar.command;

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code BITFIELD key [GET type offset | [OVERFLOW how] SET type offset value | INCRBY type offset increment ...]}: all
- * words are read before anything is done, and the string is made long enough for all writes before the first.
+ * {@code BITFIELD key [GET type offset | [OVERFLOW mode] SET type offset value | INCRBY type offset increment ...]}.
+ * All arguments are parsed first, and the string is grown for all writes before the first one runs.
  */
 final class BitField {
     private enum Action {
@@ -50,7 +50,6 @@ final class BitField {
         return field.write();
     }
 
-    // ---- the words
 
     private void readSteps() {
         Overflow overflow = Overflow.WRAP;
@@ -86,7 +85,6 @@ final class BitField {
         }
     }
 
-    // ---- the steps
 
     private CallOutcome get(@Nullable StringValue value) {
         call.reply().array(steps.size());
@@ -121,7 +119,7 @@ final class BitField {
         return call.reply().done();
     }
 
-    /** Carries out a write; whether anything of the string changed by it, or by making it longer before. */
+    /** Executes a write. Returns true if it changed the string or the string was grown. */
     private boolean write(Step step, StringValue string, boolean grown) {
         FieldType type = step.type();
         long old = type.fromBits(Bits.field(string, step.at(), type.width()));

@@ -7,17 +7,16 @@ import io.clusterjar.command.CommandError;
 import io.clusterjar.command.StringLimits;
 import io.clusterjar.protocol.Args;
 
-/** Reads where a bit is: not before the string's first, and not behind the last that a string may have. */
+/** Parses bit offsets and checks them against the maximum string length. */
 final class BitOffset {
     private BitOffset() {}
 
-    /** The bit that {@code word} names. */
     static long read(Call call, int word) {
         Args args = call.args();
         return check(call, parse(args, args.offset(word), args.length(word)));
     }
 
-    /** The bit that {@code word} names, in fields of {@code width} bits when it begins with {@code #}. */
+    /** Parses an offset. With a {@code #} prefix, it is in units of {@code width} bits. */
     static long read(Call call, int word, int width) {
         Args args = call.args();
         int offset = args.offset(word);

@@ -11,17 +11,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code BITOP AND | OR | XOR | NOT destkey key [key ...]}: the result is as long as the longest source, shorter ones
- * and missing keys count as if zeros followed.
+ * {@code BITOP AND | OR | XOR | NOT destkey key [key ...]}. The result is as long as the longest source. Shorter
+ * sources and missing keys are padded with zeros.
  */
 enum BitOperation {
-    /** Bits that all sources have. */
     AND,
-    /** Bits that any source has. */
     OR,
-    /** Bits that an odd number of sources has. */
     XOR,
-    /** Bits that the one source has not. */
     NOT;
 
     private static final int FIRST_SOURCE = 3;
@@ -64,7 +60,7 @@ enum BitOperation {
         throw CommandError.syntax();
     }
 
-    /** In parts, so that of long strings what was never written need not be there. */
+    /** Computes the result in chunks, so that long sparse strings are not materialised. */
     private StringValue of(@Nullable StringValue[] sources, int longest) {
         StringValue result = StringValue.zeros(longest);
         byte[][] parts = new byte[sources.length][];

@@ -7,7 +7,7 @@ import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StringValue;
 
-/** The commands that look at single bits, count them and find them. */
+/** {@code GETBIT}, {@code BITCOUNT} and {@code BITPOS}. */
 final class BitReads {
     private BitReads() {}
 
@@ -25,7 +25,7 @@ final class BitReads {
     static CallOutcome bitCount(Call call) {
         StringValue value = call.read(1, StringValue.class);
         if (value == null) {
-            return call.reply().integer(0); // whatever the other words are: 7.2 does not look at them here
+            return call.reply().integer(0); // Redis 7.2 does not validate the other arguments here.
         }
         Args args = call.args();
         int words = args.count();
@@ -70,7 +70,7 @@ final class BitReads {
         }
         long found = Bits.find(value, range.from, range.end, (int) bit);
         if (found < 0 && bit == 0 && words <= 4) {
-            found = range.end; // with no end given, zeros follow the string
+            found = range.end; // Without an explicit end, the string is padded with zeros.
         }
         return call.reply().integer(found);
     }
@@ -85,9 +85,9 @@ final class BitReads {
         throw CommandError.syntax();
     }
 
-    /** Bits from the first one up to, not including, the end; nothing when that is not behind. */
+    /** The half-open bit range {@code [from, end)}. */
     private record Range(long from, long end) {
-        /** What {@code start} to {@code last}, both included and from the back when negative, is of a string. */
+        /** Resolves inclusive indexes. Negative ones count from the end of the string. */
         static Range of(long start, long last, boolean bits, int lengthBytes) {
             long total = bits ? 8L * lengthBytes : lengthBytes;
             long from = Math.max(0, start < 0 ? start + total : start);

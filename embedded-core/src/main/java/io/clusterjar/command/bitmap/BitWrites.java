@@ -8,7 +8,7 @@ import io.clusterjar.command.Words;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
 
-/** {@code SETBIT}, and how a string is made long enough for a bit. */
+/** {@code SETBIT}, and string growth for bit writes. */
 final class BitWrites {
     private static final String NO_BIT = "ERR bit is not an integer or out of range";
 
@@ -28,12 +28,12 @@ final class BitWrites {
         return call.reply().integer(old);
     }
 
-    /** Whether the string at word 1, null when missing, is too short for {@code bit}. */
+    /** Returns true if the string is missing or too short for {@code bit}. */
     static boolean grows(@Nullable StringValue value, long bit) {
         return value == null || value.lengthBytes() <= bit >>> 3;
     }
 
-    /** The string at word 1, null when missing: now {@code raw}, and long enough for {@code bit}. */
+    /** Creates or grows the string at argument 1 to contain {@code bit}, and converts it to {@code raw}. */
     static StringValue room(Call call, @Nullable StringValue value, long bit) {
         int minLengthBytes = Math.toIntExact((bit >>> 3) + 1);
         StringLimits.claim(call, value, minLengthBytes, 1);

@@ -17,25 +17,18 @@ import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 import io.clusterjar.protocol.Args;
 
-/** The commands on bitmaps. */
+/** Metadata of the bitmap commands. */
 enum BitmapCommand implements CommandRow {
-    /** {@code BITCOUNT}. */
     BITCOUNT("bitcount", -2, READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code BITFIELD}. */
     BITFIELD(
             "bitfield",
             -2,
             DENYOOM | WRITE,
             new KeySpec.Varying(KeySpec.key(1, RW | UPDATE | ACCESS | VARIABLE_FLAGS), BitmapCommand::doneByBitField)),
-    /** {@code BITFIELD_RO}. */
     BITFIELD_RO("bitfield_ro", -2, FAST | READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code BITOP}. */
     BITOP("bitop", -4, DENYOOM | WRITE, KeySpec.key(2, OW | UPDATE), KeySpec.keys(3, -1, RO | ACCESS)),
-    /** {@code BITPOS}. */
     BITPOS("bitpos", -3, READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code GETBIT}. */
     GETBIT("getbit", 3, FAST | READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code SETBIT}. */
     SETBIT("setbit", 4, DENYOOM | WRITE, KeySpec.key(1, RW | ACCESS | UPDATE));
 
     private final CommandSpec spec;
@@ -49,7 +42,7 @@ enum BitmapCommand implements CommandRow {
         return spec;
     }
 
-    /** A {@code BITFIELD} of nothing but GET changes nothing; one that makes no sense may. */
+    /** Returns read-only key flags if all operations are GET. A malformed request counts as a write. */
     private static int doneByBitField(Args args) {
         for (int word = 2; word < args.count(); word++) {
             int left = args.count() - word - 1;

@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 
-/** The commands on bitmaps. */
+/** Dispatches the bitmap commands. */
 public final class BitmapCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

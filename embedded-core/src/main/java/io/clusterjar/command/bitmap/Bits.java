@@ -5,8 +5,8 @@ import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes as one row of bits: bit 0 is the highest of the first byte, bit 7 its lowest, bit 8 the highest of the second
- * byte. Long rows are read eight bytes at a time.
+ * Bit operations on strings. Bit 0 is the most significant bit of the first byte. Long ranges are read eight bytes at a
+ * time.
  *
  * <pre>
  *   byte   |        0        |        1        |
@@ -18,7 +18,6 @@ final class Bits {
 
     private Bits() {}
 
-    /** Bit {@code at}, 0 or 1. */
     static int get(StringValue string, long at) {
         return string.byteAt((int) (at >>> 3)) >> (7 - (int) (at & 7)) & 1;
     }
@@ -27,16 +26,14 @@ final class Bits {
         return bytes[(int) (at >>> 3)] >> (7 - (int) (at & 7)) & 1;
     }
 
-    /** Sets bit {@code at} to {@code bit}, 0 or 1. */
     static void set(StringValue string, long at, int bit) {
         int shift = 7 - (int) (at & 7);
         int index = (int) (at >>> 3);
         string.setByte(index, (byte) (string.byteAt(index) & ~(1 << shift) | bit << shift));
     }
 
-    // ---- ranges of bits: from the first one up to, not including, the end
 
-    /** How many bits are set in {@code [from, end)}. */
+    /** Counts the set bits in {@code [from, end)}. */
     static long count(StringValue string, long from, long end) {
         long[] count = {0};
         forEachPart(string, from, end, (bytes, first, last, shift) -> {
@@ -46,7 +43,7 @@ final class Bits {
         return count[0];
     }
 
-    /** The first bit of {@code [from, end)} that is {@code bit}, 0 or 1; -1 when there is none. */
+    /** Returns the position of the first bit in {@code [from, end)} that equals {@code bit}, or -1. */
     static long find(StringValue string, long from, long end, int bit) {
         long[] found = {NONE};
         forEachPart(string, from, end, (bytes, first, last, shift) -> {
@@ -57,7 +54,7 @@ final class Bits {
         return found[0];
     }
 
-    /** Sees a part of the bits: {@code [first, last)} of {@code bytes}, which are so many bits further in the string. */
+    /** Receives bits {@code [first, last)} of a chunk. Adding {@code shift} gives their positions in the string. */
     @FunctionalInterface
     private interface Visitor {
         boolean visit(byte[] bytes, long first, long last, long shift);
@@ -129,7 +126,7 @@ final class Bits {
         return NONE;
     }
 
-    /** From {@code from}, the first bit of a byte, as many times 32 bytes further as all are {@code uninteresting}. */
+    /** Skips 32-byte blocks that consist of {@code filler}. {@code from} must be byte-aligned. */
     private static long skip(byte[] bytes, long from, long end, long uninteresting) {
         int at = (int) (from >>> 3);
         int last = (int) (end >>> 3) - 4 * Long.BYTES;
@@ -145,9 +142,9 @@ final class Bits {
         return 8L * at;
     }
 
-    // ---- integers of some bits, the highest first
+    // ---- Bit fields, most significant bit first
 
-    /** The integer of {@code width} bits, 1 to 64, at bit {@code at}; bits behind the end are 0, all when it is null. */
+    /** Reads a field of 1 to 64 bits. Bits past the end, or of a null string, are 0. */
     static long field(@Nullable StringValue string, long at, int width) {
         int lengthBytes = string == null ? 0 : string.lengthBytes();
         long value = 0;
@@ -165,7 +162,7 @@ final class Bits {
         return value;
     }
 
-    /** Writes the lowest {@code width} bits, 1 to 64, of {@code value} at bit {@code at}. */
+    /** Writes the low {@code width} bits (1 to 64) of {@code value}. */
     static void setField(StringValue string, long at, int width, long value) {
         int left = width;
         for (long bit = at; left > 0; ) {

@@ -6,10 +6,10 @@ import io.clusterjar.command.CommandError;
 import io.clusterjar.protocol.Args;
 
 /**
- * The type of an integer in a bit field: {@code i1} to {@code i64} or {@code u1} to {@code u63}.
+ * The integer type of a bit field: {@code i1} to {@code i64} or {@code u1} to {@code u63}.
  *
- * <p>Sums wrap around in 64 bits, as C's do, and so do the limits that they are compared with: what Redis answers at
- * the ends of the range of {@code long} follows from that.
+ * <p>Sums and their limits wrap around at 64 bits, as in C. This reproduces Redis' replies near the bounds of
+ * {@code long}.
  */
 record FieldType(boolean signed, int width) {
     private static final int MAX_SIGNED_WIDTH = 64;
@@ -39,7 +39,7 @@ record FieldType(boolean signed, int width) {
                 + " Note that u64 is not supported but i64 is.");
     }
 
-    /** The value that {@code width} bits of a bitmap show. */
+    /** Converts raw bits to a value, with sign extension if the type is signed. */
     long fromBits(long bits) {
         int unused = Long.SIZE - width;
         return signed ? bits << unused >> unused : bits;
@@ -49,7 +49,6 @@ record FieldType(boolean signed, int width) {
         return signed ? (1L << (width - 1)) - 1 : -1L >>> (Long.SIZE - width);
     }
 
-    /** Whether {@code value + increment} is greater than what fits. */
     private boolean isAbove(long value, long increment) {
         long room = max() - value;
         if (!signed) {
@@ -60,7 +59,7 @@ record FieldType(boolean signed, int width) {
                 || (value >= 0 && increment > 0 && increment > room);
     }
 
-    /** Whether {@code value + increment}, which is not above, is less than what fits. */
+    /** Returns true if the sum underflows. Assumes that it does not exceed the maximum. */
     private boolean isBelow(long value, long increment) {
         if (!signed) {
             return increment < 0 && increment < -value;
@@ -72,12 +71,11 @@ record FieldType(boolean signed, int width) {
                 || (value < 0 && increment < 0 && increment < room);
     }
 
-    /** Whether {@code value + increment} does not fit. */
     boolean overflows(long value, long increment) {
         return isAbove(value, increment) || isBelow(value, increment);
     }
 
-    /** What {@code value + increment} is in this type. */
+    /** Returns the sum, saturated or wrapped to this type. */
     long sum(long value, long increment, Overflow overflow) {
         if (overflow == Overflow.SAT) {
             if (isAbove(value, increment)) {

@@ -3,13 +3,13 @@ package io.clusterjar.command.bitmap;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.protocol.Args;
 
-/** What {@code BITFIELD} does with a value that is too great or too small for its field. */
+/** The {@code OVERFLOW} modes of {@code BITFIELD}. */
 enum Overflow {
-    /** The lowest bits stay. */
+    /** Keeps the low bits. */
     WRAP,
-    /** The greatest or least value that fits. */
+    /** Saturates at the minimum or maximum. */
     SAT,
-    /** Nothing is written, and the reply is null. */
+    /** Skips the write and replies with null. */
     FAIL;
 
     static Overflow read(Args args, int word) {

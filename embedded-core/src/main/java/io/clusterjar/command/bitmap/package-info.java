@@ -1,7 +1,4 @@
-/**
- * Commands that see strings as rows of bits and of small integers. Knows the call and the store, and nothing of
- * connections.
- */
+/** Bitmap and bit field commands on strings, dispatched by {@link BitmapCommands}. Must not depend on connections. */
 @NullMarked
 package io.clusterjar.command.bitmap;
 

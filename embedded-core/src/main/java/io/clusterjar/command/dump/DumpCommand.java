@@ -12,18 +12,16 @@ import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 
-/** The rows of the commands on serialized values. */
+/** Metadata of the serialisation commands. */
 enum DumpCommand implements CommandRow {
-    /** {@code DUMP}. */
     DUMP("dump", 2, READONLY, AclCategory.KEYSPACE, key(1, KeyFlag.RO | KeyFlag.ACCESS)),
-    /** {@code RESTORE}. */
     RESTORE(
             "restore",
             -4,
             WRITE | DENYOOM,
             AclCategory.KEYSPACE | AclCategory.DANGEROUS,
             key(1, KeyFlag.OW | KeyFlag.UPDATE)),
-    /** {@code RESTORE-ASKING}: what {@code MIGRATE} sends to a node that imports the slot. */
+    /** Sent by {@code MIGRATE} to the node that imports the slot. */
     RESTORE_ASKING(
             "restore-asking",
             -4,

@@ -10,7 +10,7 @@ import io.clusterjar.persistence.DumpPayload;
 import io.clusterjar.store.KeyEntry;
 import java.io.UncheckedIOException;
 
-/** The commands on serialized values. */
+/** Dispatches the serialisation commands and implements {@code DUMP}. */
 public final class DumpCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {
@@ -33,7 +33,7 @@ public final class DumpCommands implements CommandGroup {
         byte[] payload;
         try {
             payload = DumpPayload.encode(entry.value(), call.config().flag(ConfigKey.RDBCOMPRESSION), call::lends);
-        } catch (UncheckedIOException e) { // it is told to the client, and needs no log
+        } catch (UncheckedIOException e) { // Reported to the client, so not logged.
             throw CommandError.outOfMemory();
         }
         return call.reply().bulk(payload);

@@ -18,8 +18,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code RESTORE key ttl payload [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]}, its checks in Redis' order
- * (<a href="https://redis.io/docs/latest/commands/restore/">RESTORE</a>).
+ * {@code RESTORE key ttl payload [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]}, validated in Redis' order.
  */
 final class Restore {
     private static final int MAX_FREQUENCY = 255;
@@ -74,7 +73,7 @@ final class Restore {
             throw new CommandError("ERR Invalid TTL value, must be >= 0");
         }
         Value value = decode(args.copy(3), call);
-        boolean deleted = replace && call.remove(1); // one whose time has come has not expired, but was replaced
+        boolean deleted = replace && call.remove(1); // An expired key counts as replaced, not as expired.
         long expireAtMs = ttlMs == 0 || absolute ? ttlMs : ttlMs + call.nowMs();
         if (ttlMs != 0 && expireAtMs <= call.nowMs() && !call.obeysMaster()) {
             if (deleted) {
@@ -108,7 +107,7 @@ final class Restore {
         try {
             value = DumpPayload.decode(payload, EncodingLimits.of(call.config()), call::claim);
         } catch (CorruptRdb corrupt) {
-            value = null; // the client hears no more than that, as in Redis
+            value = null; // As in Redis, the client gets no details.
         }
         if (value == null) {
             throw new CommandError("ERR Bad data format");

@@ -1,5 +1,6 @@
 /**
- * Commands that give out a value in its serialized form and take it back. Knows the call, the store and the RDB format.
+ * {@code DUMP} and {@code RESTORE}, dispatched by {@link DumpCommands}. Uses the RDB codec; must not depend on
+ * connections.
  */
 @NullMarked
 package io.clusterjar.command.dump;

@@ -10,7 +10,7 @@ import io.clusterjar.store.Database;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands on whole databases. */
+/** {@code DBSIZE}, {@code FLUSHDB}, {@code FLUSHALL} and {@code SWAPDB}. */
 final class DatabaseCommands {
     private DatabaseCommands() {}
 
@@ -54,7 +54,7 @@ final class DatabaseCommands {
                 db.clear();
             }
         }
-        call.dirty(1); // propagated even if there was nothing to flush
+        call.dirty(1); // Propagate even if there was nothing to flush.
     }
 
     static CallOutcome swapDb(Call call) {

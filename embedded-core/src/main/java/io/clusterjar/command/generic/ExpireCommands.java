@@ -12,9 +12,9 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.KeyEntry;
 
-/** The commands that set, show and take away a key's time to live. */
+/** Commands that set, read and remove TTLs. */
 final class ExpireCommands {
-    /** On which condition a time to live is set. */
+    /** The NX, XX, GT and LT options. */
     private record Condition(boolean nx, boolean xx, boolean gt, boolean lt) {
         static Condition of(Args args) {
             boolean nx = false;
@@ -54,7 +54,7 @@ final class ExpireCommands {
 
     private ExpireCommands() {}
 
-    /** {@code EXPIRE} and its like: the word counts units of {@code unitMs} from {@code baseMs}. */
+    /** Implements the {@code EXPIRE} family. The argument is in units of {@code unitMs}, relative to {@code baseMs}. */
     static CallOutcome expire(Call call, long unitMs, long baseMs, String command) {
         Args args = call.args();
         Condition condition = Condition.of(args);
@@ -101,7 +101,10 @@ final class ExpireCommands {
         return call.reply().integer(1);
     }
 
-    /** {@code TTL} and its like: a date if {@code absolute}, else how long still, in units of {@code unitMs}. */
+    /**
+     * Implements the {@code TTL} family. Replies with the expiry time if {@code absolute}, otherwise the remaining
+     * time.
+     */
     static CallOutcome timeToLive(Call call, boolean absolute, long unitMs) {
         KeyEntry entry = KeyCommands.readUntouched(call, 1);
         if (entry == null) {
@@ -113,6 +116,7 @@ final class ExpireCommands {
         }
         long shownMs = absolute ? expireAtMs : Math.max(0, expireAtMs - call.nowMs());
         return call.reply()
-                .integer(Long.divideUnsigned(shownMs + unitMs / 2, unitMs)); // the greatest time is no overflow
+                // Unsigned, so that the maximum time does not overflow.
+                .integer(Long.divideUnsigned(shownMs + unitMs / 2, unitMs));
     }
 }

@@ -8,7 +8,7 @@ import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
 import io.clusterjar.config.ConfigKey;
 
-/** The commands on keys of any type, and on whole databases. */
+/** Dispatches the generic commands. */
 public final class GenericCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

@@ -13,9 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that ask whether there are keys and which, and those that delete them. */
+/** Commands that test, list and delete keys. */
 final class KeyCommands {
-    /** On a replica expired keys stay until the master says so: after so many the next one will do. */
+    /**
+     * A replica keeps expired keys until its master deletes them, so {@code RANDOMKEY} accepts one after this many
+     * attempts.
+     */
     private static final int MAX_EXPIRED_DRAWS = 100;
 
     private KeyCommands() {}
@@ -57,7 +60,7 @@ final class KeyCommands {
         return call.reply().status(entry == null ? "none" : entry.type().label());
     }
 
-    /** A look-up for reading, with hit or miss, that does not count as a use of the key. */
+    /** Looks up a key and counts the hit or miss, but preserves its access time ({@code LOOKUP_NOTOUCH}). */
     static @Nullable KeyEntry readUntouched(Call call, int word) {
         KeyEntry before = call.peekEntry(word);
         int access = before == null ? 0 : before.access();

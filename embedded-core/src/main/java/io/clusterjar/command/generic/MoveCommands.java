@@ -12,11 +12,10 @@ import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.Value;
 import java.util.Arrays;
 
-/** The commands that give a value another key, or another database. */
+/** {@code RENAME}, {@code RENAMENX}, {@code MOVE} and {@code COPY}. */
 final class MoveCommands {
     private MoveCommands() {}
 
-    /** {@code RENAME} and {@code RENAMENX}. */
     static CallOutcome rename(Call call, boolean onlyIfNew) {
         Args args = call.args();
         KeyEntry entry = call.writeEntry(1);
@@ -110,7 +109,7 @@ final class MoveCommands {
         }
     }
 
-    /** The number of a database at {@code word}, which there is on a node of its own. */
+    /** Parses a database index and checks it against the {@code databases} parameter. */
     private static int databaseIndex(Call call, int word) {
         int index = Words.shortInteger(call.args(), word);
         if (index < 0 || index >= call.config().number(ConfigKey.DATABASES)) {

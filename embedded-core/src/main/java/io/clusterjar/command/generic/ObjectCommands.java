@@ -9,7 +9,7 @@ import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
 
-/** {@code OBJECT}: how a value is kept, without using it. */
+/** The {@code OBJECT} subcommands. They do not update a key's access time. */
 final class ObjectCommands {
     private static final String NO_FREQUENCY =
             "ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when "
@@ -22,7 +22,7 @@ final class ObjectCommands {
 
     private ObjectCommands() {}
 
-    /** As {@link KeyCommands#readUntouched}, but nobody is notified when the key is missing. */
+    /** Same as {@link KeyCommands#readUntouched}, but without the key-miss notification. */
     private static @Nullable KeyEntry entry(Call call) {
         return call.peekEntry(2) == null ? call.readEntryUntold(2) : KeyCommands.readUntouched(call, 2);
     }
@@ -60,8 +60,8 @@ final class ObjectCommands {
     }
 
     /**
-     * What was noted under an LFU policy says nothing of this; Redis takes it for one of its clocks, which has 24 bits,
-     * and says so until the key is used again.
+     * Interprets LFU data as a 24-bit LRU clock. After a policy change, Redis reports this meaningless idle time until
+     * the key is accessed again.
      */
     private static long misread(long seconds, long note) {
         long clock = seconds & CLOCK_MAX;

@@ -10,7 +10,7 @@ import io.clusterjar.store.KeyEntry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code SCAN}: whatever is there from the first call to the last is shown at least once. */
+/** {@code SCAN}. A key that exists for a whole iteration is returned at least once. */
 final class ScanCommand {
     private ScanCommand() {}
 
@@ -39,7 +39,7 @@ final class ScanCommand {
         if (!options.matches(entry.key())) {
             return false;
         }
-        // the look-up deletes what is expired, of whatever type it is
+        // The lookup deletes an expired key, regardless of the TYPE filter.
         if (entry.isExpired(call.nowMs()) && call.writeEntry(call.db(), entry.key()) == null) {
             return false;
         }

@@ -24,18 +24,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code SORT} and {@code SORT_RO}: the elements of a list, set or sorted set in the order of a weight, which is the
- * element itself or found by a pattern; replied or stored as a list.
+ * {@code SORT} and {@code SORT_RO} for lists, sets and sorted sets.
  *
- * <p>Text is compared byte by byte, as Redis does where no locale is set; what is stored must not depend on one anyway.
+ * <p>ALPHA compares bytes, as Redis does without a locale. Stored results never depend on the locale in Redis either.
  */
 final class SortCommand {
-    /** What an element takes beside its bytes, about, while it is sorted. */
+    /** Approximate overhead per element during the sort. */
     private static final int ELEMENT_BYTES = 64;
-    /** The longest list that a JVM has. */
+    /** The JVM's maximum array length. */
     private static final long MAX_RESULTS = Integer.MAX_VALUE - 8;
 
-    /** An element and its weight: a number, or text when sorted as text. */
+    /** An element and its weight: {@code score}, or {@code text} with ALPHA. */
     private record Weighed(byte[] element, double score, byte @Nullable [] text) {}
 
     private SortCommand() {}
@@ -50,7 +49,7 @@ final class SortCommand {
         return options.storeWord > 0 ? store(call, options, chosen) : reply(call, options, chosen);
     }
 
-    /** As in Redis, a sorted set is kept as large ones are once it was sorted. */
+    /** Converts a sorted set to the skiplist encoding, as {@code SORT} does in Redis. */
     private static void expand(Call call, KeyEntry entry) {
         if (entry.value() instanceof SortedSetValue zset && zset.encoding().equals("listpack")) {
             zset.expand();
@@ -62,7 +61,7 @@ final class SortCommand {
         long size = size(value);
         int from = (int) Math.min(Math.max(options.offset, 0), size);
         int to = options.count < 0 ? (int) size : (int) Math.min(from + Math.min(options.count, size), size);
-        // a set has no order, but replicas must store the same, and scripts do the same everywhere
+        // Sets are unordered, but stored results and scripts must be deterministic.
         boolean ordered = value instanceof SetValue && (options.storeWord > 0 || call.isOfScript());
         borrow(call, value, options.unsorted && !ordered ? to - from : size, size);
         if (!options.unsorted) {
@@ -78,7 +77,7 @@ final class SortCommand {
         return elements(value, from, to, options.descending);
     }
 
-    /** Asks for the memory that so many of its elements need while they are sorted. */
+    /** Checks that there is memory to sort {@code count} elements of the value. */
     private static void borrow(Call call, Value value, long count, long size) {
         borrow(call, count == 0 ? 0 : count * (ELEMENT_BYTES + value.memoryBytes() / size));
     }
@@ -100,7 +99,7 @@ final class SortCommand {
         throw CommandError.wrongType();
     }
 
-    /** The elements from {@code from} to before {@code to}, counted from the end when {@code reverse}. */
+    /** Returns the elements in {@code [from, to)}, counted from the end if {@code reverse} is set. */
     private static List<byte[]> elements(Value value, int from, int to, boolean reverse) {
         List<byte[]> elements = new ArrayList<>(to - from);
         if (from == to) {
@@ -126,7 +125,6 @@ final class SortCommand {
         return elements;
     }
 
-    // ---- order
 
     private static List<byte[]> sorted(Call call, SortOptions options, List<byte[]> elements, int from, int to) {
         List<Weighed> weighed = new ArrayList<>(elements.size());
@@ -146,7 +144,7 @@ final class SortCommand {
             try {
                 weighed.add(new Weighed(element, weight == null ? 0 : score(weight), null));
             } catch (NotANumber e) {
-                numeric = false; // goes on, for look-ups count as uses
+                numeric = false; // Continue, because the remaining lookups count as key accesses.
             }
         }
         if (!numeric) {
@@ -178,7 +176,7 @@ final class SortCommand {
         return Bytes.compare(a.text, b.text);
     }
 
-    /** What {@code strcoll} sees of a text: nothing after a zero byte. */
+    /** Truncates at the first NUL byte, like {@code strcoll}. */
     private static byte @Nullable [] collated(byte @Nullable [] text) {
         for (int i = 0; text != null && i < text.length; i++) {
             if (text[i] == 0) {
@@ -188,10 +186,7 @@ final class SortCommand {
         return text;
     }
 
-    /**
-     * A number as {@code strtod} reads it: blanks before it and a zero byte after it are fine, and so is nothing at
-     * all.
-     */
+    /** Parses like {@code strtod}: skips leading whitespace, stops at a NUL byte and reads an empty string as 0. */
     private static double score(byte[] text) {
         int end = 0;
         while (end < text.length && text[end] != 0) {
@@ -207,7 +202,6 @@ final class SortCommand {
         return Numbers.parseDouble(text, begin, end - begin);
     }
 
-    // ---- result
 
     private static CallOutcome reply(Call call, SortOptions options, List<byte[]> elements) {
         Reply reply = call.reply();

@@ -8,31 +8,29 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code SORT} is asked for beside its key. A later option overrides an earlier one, only GETs add up. */
+/** The options of {@code SORT}. A repeated option overrides the earlier one, except that GET accumulates. */
 final class SortOptions {
     private static final int FIRST_WORD = 2;
 
-    /** Greatest first. */
     boolean descending;
-    /** Elements are compared as text, not as numbers. */
     boolean alpha;
-    /** The order that the elements have is kept: BY was given a constant. */
+    /** True if BY has a constant pattern, which disables sorting. */
     boolean unsorted;
-    /** Elements to pass over; may be negative. */
+    /** Elements to skip. Can be negative. */
     long offset;
-    /** Elements to return; negative means all. */
+    /** Elements to return; negative for all. */
     long count = -1;
-    /** Where the weight of an element is found; null when it is its own weight. */
+    /** The BY pattern, or null if elements are their own weights. */
     @Nullable
     SortPattern by;
-    /** What is returned for each element; empty when it is the element itself. */
+    /** The GET patterns; empty to return the elements themselves. */
     final List<SortPattern> gets = new ArrayList<>(0);
-    /** The word of the key that takes the result; 0 when it is replied. */
+    /** Argument index of the STORE key, or 0. */
     int storeWord;
 
     private SortOptions() {}
 
-    /** Reads the options of a request; {@code readOnly} ones know no STORE. */
+    /** Parses the options. STORE is a syntax error if {@code readOnly} is set. */
     static SortOptions read(Call call, boolean readOnly) {
         SortOptions options = new SortOptions();
         Args args = call.args();
@@ -43,7 +41,7 @@ final class SortOptions {
         return options;
     }
 
-    /** Reads the option at {@code word}, after which {@code left} words come; the word of the next one. */
+    /** Parses one option and returns the index of the next. */
     private int readOne(Call call, int word, int left, boolean readOnly) {
         Args args = call.args();
         if (args.is(word, "asc")) {
@@ -86,7 +84,7 @@ final class SortOptions {
     private void by(Call call, SortPattern pattern) {
         by = pattern;
         if (pattern.isConstant()) {
-            unsorted = true; // stays so even when another BY follows, as in Redis
+            unsorted = true; // As in Redis, a later BY does not reset this.
         } else if (call.clusterEnabled()) {
             throw new CommandError("ERR BY option of SORT denied in Cluster mode.");
         } else if (!call.mayReadAnyKey()) {

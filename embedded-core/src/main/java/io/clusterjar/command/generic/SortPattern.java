@@ -9,14 +9,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where {@code SORT} finds something about an element: the key that the pattern becomes when its first {@code *} is
- * replaced by the element, or the field after {@code ->} of the hash at that key. {@code #} is the element itself.
+ * A BY or GET pattern of {@code SORT}. The element replaces the first {@code *} to form a key, and {@code ->} selects a
+ * hash field. {@code #} is the element itself.
  */
 final class SortPattern {
     private final byte[] pattern;
-    /** Index of the star, or -1; bytes after a zero byte are not looked at, as in C. */
+    /** Index of the {@code *}, or -1. As in C, the search stops at a NUL byte. */
     private final int star;
-    /** Where the arrow before a field is, or the end. */
+    /** Index of the {@code ->}, or the pattern length. */
     private final int arrow;
 
     SortPattern(byte[] pattern) {
@@ -27,7 +27,7 @@ final class SortPattern {
         arrow = star < 0 ? pattern.length : arrow(pattern, star + 1, visible);
     }
 
-    /** The first arrow that something comes after, or the length. */
+    /** Returns the index of the first {@code ->} if a field name follows it, otherwise the pattern length. */
     private static int arrow(byte[] pattern, int from, int end) {
         for (int i = from; i + 1 < end; i++) {
             if (pattern[i] == '-' && pattern[i + 1] == '>') {
@@ -46,12 +46,11 @@ final class SortPattern {
         return -1;
     }
 
-    /** Whether it says the same for every element. */
     boolean isConstant() {
         return star < 0;
     }
 
-    /** What it finds for {@code element}; null when there is nothing, or of another type. */
+    /** Returns the value for an element, or null if it is missing or has the wrong type. */
     byte @Nullable [] find(Call call, byte[] element) {
         if (pattern.length == 1 && pattern[0] == '#') {
             return element;
@@ -71,7 +70,7 @@ final class SortPattern {
         return entry.value() instanceof StringValue string ? copy(call, string) : null;
     }
 
-    /** Asks for memory first where the string may take much less than it shows. */
+    /** Copies a string. A chunked string can be sparse, so free memory is checked first. */
     private static byte[] copy(Call call, StringValue string) {
         if (string.isChunked() && !call.obeysMaster() && !call.lends(string.lengthBytes())) {
             throw CommandError.outOfMemory();

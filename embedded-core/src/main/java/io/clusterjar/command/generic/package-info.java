@@ -1,4 +1,6 @@
-/** Commands on keys of any type. Knows the call and the store, and nothing of connections. */
+/**
+ * Commands on keys of any type and on databases, dispatched by {@link GenericCommands}. Must not depend on connections.
+ */
 @NullMarked
 package io.clusterjar.command.generic;
 

@@ -13,8 +13,8 @@ import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.store.SortedSetValue;
 
 /**
- * {@code GEOADD key [NX | XX] [CH] longitude latitude member [...]}: a {@code ZADD} whose scores are the finest cells
- * of the places, and so it goes to replicas.
+ * {@code GEOADD key [NX | XX] [CH] longitude latitude member [...]}. Executed and propagated as a {@code ZADD} with
+ * 52-bit geohash scores.
  */
 final class GeoAdd {
     private final Call call;

@@ -1,15 +1,14 @@
 package io.clusterjar.command.geo;
 
 /**
- * A cell of the grid that divides the earth, finer with each step: step {@code n} has 2ⁿ rows and 2ⁿ columns. Its bits
- * are those of its row (latitude) at even and of its column (longitude) at odd positions, so that cells near each other
- * mostly have numbers near each other.
+ * A geohash cell. At step {@code n} the grid has 2ⁿ rows and 2ⁿ columns. Latitude occupies the even bits and longitude
+ * the odd bits, so nearby cells usually have similar values.
  *
  * @param bits row and column, interleaved
  * @param step 1 to {@value #MAX_STEP}
  */
 record GeoCell(long bits, int step) {
-    /** The finest step: 52 bits, as many as a score holds exactly. */
+    /** Maximum precision: 52 bits, which a score holds exactly. */
     static final int MAX_STEP = 26;
 
     private static final long ROWS = 0x5555555555555555L;
@@ -17,12 +16,12 @@ record GeoCell(long bits, int step) {
     private static final double TWO_TO_63 = 0x1p63;
     private static final double TWO_TO_64 = 0x1p64;
 
-    /** The cell of {@code place}, on the grid of the projection. */
+    /** Encodes a point within the Mercator latitude limits. */
     static GeoCell of(GeoPoint place, int step) {
         return of(place, step, GeoPoint.MAX_LATITUDE);
     }
 
-    /** The cell of {@code place}, on a grid that reaches from {@code -maxLatitude} to {@code maxLatitude}. */
+    /** Encodes a point on a grid from {@code -maxLatitude} to {@code maxLatitude}. */
     static GeoCell of(GeoPoint place, int step, double maxLatitude) {
         double row = (place.latitude() - -maxLatitude) / (maxLatitude - -maxLatitude);
         double column =
@@ -31,7 +30,7 @@ record GeoCell(long bits, int step) {
         return new GeoCell(spread((long) (row * count)) | spread((long) (column * count)) << 1, step);
     }
 
-    /** The bits of the finest cell that {@code score} names; any number is taken for one, as C would cast it. */
+    /** Converts any score to geohash bits, like a C cast to {@code uint64_t}. */
     static long bitsOf(double score) {
         if (score < TWO_TO_63) {
             return (long) score;
@@ -39,18 +38,16 @@ record GeoCell(long bits, int step) {
         return score < TWO_TO_64 ? (long) (score - TWO_TO_63) ^ Long.MIN_VALUE : 0;
     }
 
-    /** The place in the middle of the finest cell that {@code score} names. */
+    /** Returns the centre of the cell that a score encodes. */
     static GeoPoint placeOf(double score) {
         long bits = bitsOf(score);
         return new GeoPoint(longitude(bits), latitude(bits));
     }
 
-    /** The longitude of the middle of a finest cell. */
     static double longitude(long bits) {
         return middle(squash(bits >>> 1), GeoPoint.MAX_LONGITUDE);
     }
 
-    /** The latitude of the middle of a finest cell. */
     static double latitude(long bits) {
         return middle(squash(bits), GeoPoint.MAX_LATITUDE);
     }
@@ -78,7 +75,7 @@ record GeoCell(long bits, int step) {
         return (x | x >>> 16) & 0xffffffffL;
     }
 
-    // ---- its edges, in degrees
+    // ---- Bounds in degrees
 
     double south() {
         return edge(squash(bits), step, GeoPoint.MAX_LATITUDE);
@@ -100,31 +97,29 @@ record GeoCell(long bits, int step) {
         return -max + (double) index / (1L << step) * (max - -max);
     }
 
-    // ---- scores: those of the finest cells in it
 
-    /** The lowest score in it. */
+    /** Returns the lowest score in this cell. */
     long firstScore() {
         return bits << 2 * (MAX_STEP - step);
     }
 
-    /** The score behind its highest. */
+    /** Returns the exclusive upper bound of the scores in this cell. */
     long endScore() {
         return bits + 1 << 2 * (MAX_STEP - step);
     }
 
-    // ---- neighbours
 
-    /**
-     * The cell {@code east} columns to the east and {@code north} rows to the north, each -1, 0 or 1; the grid is a
-     * torus.
-     */
+    /** Returns the cell at the given offsets, each -1, 0 or 1. The grid wraps around in both directions. */
     GeoCell neighbor(int east, int north) {
         long columns = move(bits & COLUMNS, ROWS, COLUMNS, east);
         long rows = move(bits & ROWS, COLUMNS, ROWS, north);
         return new GeoCell(columns | rows, step);
     }
 
-    /** Adds to every second bit, carries passing over those between, which are all set for it. */
+    /**
+     * Increments or decrements one interleaved coordinate. The other coordinate's bits are set so that carries
+     * propagate.
+     */
     private long move(long own, long others, long mask, int direction) {
         int unused = Long.SIZE - 2 * step;
         long between = others >>> unused;

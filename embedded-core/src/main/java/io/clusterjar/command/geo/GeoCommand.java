@@ -17,17 +17,12 @@ import io.clusterjar.command.KeyFinder;
 import io.clusterjar.command.KeySpec;
 import io.clusterjar.protocol.Args;
 
-/** The commands on places. */
+/** Metadata of the geospatial commands. */
 enum GeoCommand implements CommandRow {
-    /** {@code GEOADD}. */
     GEOADD("geoadd", -5, DENYOOM | WRITE, KeySpec.key(1, RW | UPDATE)),
-    /** {@code GEODIST}. */
     GEODIST("geodist", -4, READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code GEOHASH}. */
     GEOHASH("geohash", -2, READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code GEOPOS}. */
     GEOPOS("geopos", -2, READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code GEORADIUS}. */
     GEORADIUS(
             "georadius",
             -6,
@@ -35,9 +30,7 @@ enum GeoCommand implements CommandRow {
             KeySpec.key(1, RO | ACCESS),
             new KeySpec.Custom(target("STORE", 6), GeoCommand::findStore),
             new KeySpec.Custom(target("STOREDIST", 6), GeoCommand::findStoreOfDistances)),
-    /** {@code GEORADIUS_RO}. */
     GEORADIUS_RO("georadius_ro", -6, READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code GEORADIUSBYMEMBER}. */
     GEORADIUSBYMEMBER(
             "georadiusbymember",
             -5,
@@ -45,11 +38,8 @@ enum GeoCommand implements CommandRow {
             KeySpec.key(1, RO | ACCESS),
             new KeySpec.Custom(target("STORE", 5), GeoCommand::findStore),
             new KeySpec.Custom(target("STOREDIST", 5), GeoCommand::findStoreOfDistances)),
-    /** {@code GEORADIUSBYMEMBER_RO}. */
     GEORADIUSBYMEMBER_RO("georadiusbymember_ro", -5, READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code GEOSEARCH}. */
     GEOSEARCH("geosearch", -7, READONLY, KeySpec.key(1, RO | ACCESS)),
-    /** {@code GEOSEARCHSTORE}. */
     GEOSEARCHSTORE("geosearchstore", -8, DENYOOM | WRITE, KeySpec.key(1, OW | UPDATE), KeySpec.key(2, RO | ACCESS));
 
     private final CommandSpec spec;
@@ -58,7 +48,7 @@ enum GeoCommand implements CommandRow {
         spec = CommandSpec.of(name, arity, flags, AclCategory.GEO, keys);
     }
 
-    /** The key after a keyword, which the result is stored under. */
+    /** Returns the specification of the destination key after {@code keyword}. */
     private static KeySpec target(String keyword, int from) {
         return new KeySpec.Keyword(keyword, from, 0, 1, 0, OW | UPDATE);
     }
@@ -68,7 +58,7 @@ enum GeoCommand implements CommandRow {
         return spec;
     }
 
-    /** Of several words STORE and STOREDIST the last one counts; the others name keys in vain. */
+    /** Finds the destination key. Only the last STORE or STOREDIST option is effective. */
     private static void findStore(KeyFinder finder, Args args, KeySpec shown, boolean used) {
         if (!used) {
             finder.findAs(shown, args);

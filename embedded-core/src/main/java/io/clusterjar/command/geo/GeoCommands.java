@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 
-/** The commands on places. */
+/** Dispatches the geospatial commands. */
 public final class GeoCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

@@ -8,26 +8,24 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /**
- * A place on the earth, in degrees.
+ * A position in degrees.
  *
  * @param longitude -180 to 180
- * @param latitude -85.05112878 to 85.05112878: the projection that geohashes are made in has no poles
+ * @param latitude -85.05112878 to 85.05112878; the Mercator projection excludes the poles
  */
 record GeoPoint(double longitude, double latitude) {
-    /** The easternmost longitude; the westernmost is its negative. */
     static final double MAX_LONGITUDE = 180;
-    /** The northernmost latitude; the southernmost is its negative. */
     static final double MAX_LATITUDE = 85.05112878;
 
     private static final int REPLY_DIGITS = 17;
     private static final long REPLY_SCALE = 100_000_000_000_000_000L;
     private static final int ERROR_DIGITS = 6;
-    /** Bits of a double's mantissa, the first one left out. */
+    /** Explicit mantissa bits of a double. */
     private static final int MANTISSA_BITS = 52;
-    /** A double's exponent is so much more than minus the count of its fraction's bits. */
+    /** Subtracting a double's biased exponent from this gives its number of fraction bits. */
     private static final int FRACTION_SHIFT = 1075;
 
-    /** The place that the two words from {@code word} on name. */
+    /** Parses a longitude and latitude from two consecutive arguments. */
     static GeoPoint read(Args args, int word) {
         double longitude = Words.number(args, word);
         double latitude = Words.number(args, word + 1);
@@ -38,7 +36,7 @@ record GeoPoint(double longitude, double latitude) {
         return new GeoPoint(longitude, latitude);
     }
 
-    /** As C's {@code %f}. */
+    /** Formats like C's {@code %f}. */
     private static String inError(double value) {
         String sign = value < 0 || (value == 0 && 1 / value < 0) ? "-" : "";
         if (Double.isInfinite(value)) {
@@ -50,26 +48,25 @@ record GeoPoint(double longitude, double latitude) {
                         .toPlainString();
     }
 
-    /** Writes longitude and latitude, with all digits that they have. */
+    /** Writes the coordinates at full precision. */
     void reply(Reply reply) {
         reply(reply, longitude, latitude);
     }
 
-    /** Writes longitude and latitude, with all digits that they have. */
     static void reply(Reply reply, double longitude, double latitude) {
         reply.array(2);
         reply.out().dbl(inReply(longitude));
         reply.out().dbl(inReply(latitude));
     }
 
-    /** As {@code %.17Lf}, without zeros at the end. */
+    /** Formats like {@code %.17Lf}, without trailing zeros. */
     private static String inReply(double value) {
         long bits = Double.doubleToRawLongBits(Math.abs(value));
         int fractionBits = FRACTION_SHIFT - (int) (bits >>> MANTISSA_BITS);
         if (value == Math.rint(value)) {
             return Long.toString((long) value);
         }
-        if (fractionBits >= Long.SIZE) { // nearly 0
+        if (fractionBits >= Long.SIZE) { // Close to 0.
             return new BigDecimal(value)
                     .setScale(REPLY_DIGITS, RoundingMode.HALF_EVEN)
                     .stripTrailingZeros()
@@ -90,9 +87,7 @@ record GeoPoint(double longitude, double latitude) {
         return (value < 0 ? "-" : "") + whole + "." + "0".repeat(count - shown.length()) + shown;
     }
 
-    /**
-     * {@code fraction} of two to the power of {@code bits}, times ten to the power of 17, rounded, the half to even.
-     */
+    /** Returns {@code fraction / 2^bits * 10^17}, rounded half to even. */
     private static long scaled(long fraction, int bits) {
         long high = Math.multiplyHigh(fraction, REPLY_SCALE);
         long low = fraction * REPLY_SCALE;

@@ -8,18 +8,18 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.SortedSetValue;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that tell where members are: {@code GEOPOS}, {@code GEOHASH} and {@code GEODIST}. */
+/** {@code GEOPOS}, {@code GEOHASH} and {@code GEODIST}. */
 final class GeoReads {
     private static final String ALPHABET = "0123456789bcdefghjkmnpqrstuvwxyz";
     private static final int LETTERS = 11;
     private static final int LETTER_BITS = 5;
     private static final int HASH_BITS = 2 * GeoCell.MAX_STEP;
-    /** Geohashes that people write reach to the poles, unlike those that are kept. */
+    /** Standard geohash strings cover latitudes up to the poles, unlike the stored scores. */
     private static final double POLE = 90;
 
     private GeoReads() {}
 
-    /** The place of the member at {@code word}, null when it is none. */
+    /** Returns a member's position, or null if it is missing. */
     private static @Nullable GeoPoint place(Call call, @Nullable SortedSetValue set, int word) {
         Args args = call.args();
         double score = set == null ? Double.NaN : set.score(args.buffer(), args.offset(word), args.length(word));
@@ -56,7 +56,7 @@ final class GeoReads {
         return reply.done();
     }
 
-    /** Eleven letters, the last always the first of the alphabet: 52 bits are enough for ten only. */
+    /** Encodes 11 base-32 characters. The last is always {@code 0}, because 52 bits fill only ten. */
     private static String letters(long bits) {
         char[] letters = new char[LETTERS];
         for (int i = 0; i < LETTERS - 1; i++) {

@@ -13,15 +13,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** {@code GEOSEARCH}, {@code GEOSEARCHSTORE}, {@code GEORADIUS} and {@code GEORADIUSBYMEMBER}, replied or stored. */
+/** {@code GEOSEARCH}, {@code GEOSEARCHSTORE}, {@code GEORADIUS} and {@code GEORADIUSBYMEMBER}. */
 final class GeoSearch {
     private static final Comparator<Found> NEAREST_FIRST = Comparator.comparingDouble(Found::meters);
     private static final Comparator<Found> FARTHEST_FIRST = NEAREST_FIRST.reversed();
 
-    /** A member that lies within the shape. */
     private record Found(byte[] member, double score, double longitude, double latitude, double meters) {}
 
-    /** What a place takes beside its member, about. */
+    /** Approximate overhead per match. */
     private static final int FOUND_BYTES = 24;
 
     private final Call call;
@@ -77,7 +76,7 @@ final class GeoSearch {
         }
     }
 
-    /** Sorts what was found, as far as it is wanted; how many are wanted. */
+    /** Sorts the matches as far as COUNT requires and returns the number of results. */
     private int arrange() {
         int all = found.size();
         int count = options.count == 0 ? all : (int) Math.min(all, options.count);

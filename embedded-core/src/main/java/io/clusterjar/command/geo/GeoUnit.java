@@ -4,19 +4,14 @@ import io.clusterjar.command.CommandError;
 import io.clusterjar.command.Reply;
 import io.clusterjar.protocol.Args;
 
-/** A unit of distances. */
+/** A distance unit. */
 enum GeoUnit {
-    /** Metres. */
     M("m", 1),
-    /** Kilometres. */
     KM("km", 1000),
-    /** Feet. */
     FT("ft", 0.3048),
-    /** Miles. */
     MI("mi", 1609.34);
 
     private static final GeoUnit[] ALL = values();
-    /** Digits after the point. */
     private static final int SHOWN_DIGITS = 4;
 
     private static final double SHOWN_PARTS = 10_000;
@@ -31,7 +26,6 @@ enum GeoUnit {
         this.meters = meters;
     }
 
-    /** The unit that {@code word} names. */
     static GeoUnit read(Args args, int word) {
         for (GeoUnit unit : ALL) {
             if (args.is(word, unit.word)) {
@@ -41,15 +35,14 @@ enum GeoUnit {
         throw new CommandError("ERR unsupported unit provided. please use M, KM, FT, MI");
     }
 
-    /** How many metres it is. */
     double meters() {
         return meters;
     }
 
-    /** Writes a distance with four digits after the point, rounded as Redis 7.2 does: after scaling, ties to even. */
+    /** Writes a distance with four decimals. Like Redis 7.2, scales first and then rounds half to even. */
     static void reply(Reply reply, double distance) {
         if (Double.isNaN(distance)) {
-            reply.bulk(NOT_A_NUMBER); // what C makes of it
+            reply.bulk(NOT_A_NUMBER); // Redis' output for NaN.
             return;
         }
         long parts = (long) Math.rint(distance * SHOWN_PARTS);

@@ -1,16 +1,16 @@
 package io.clusterjar.command.geo;
 
 /**
- * Which places lie within a shape around a place, and how far from it they are. Made once for a search, so that what
- * depends on the middle alone is reckoned once; what surely lies outside is seen before the dearest steps.
+ * Tests points against a search shape and computes their distance from its centre. Terms that depend only on the centre
+ * are computed once per search, and cheap tests reject points before the expensive ones run.
  */
 final class Reach {
-    /** Beyond this factor a difference is no matter of rounding. */
+    /** Relative differences above this are not rounding errors. */
     private static final double SURELY = 1e-9;
 
-    /** Half a difference of angles up to here, in radians, is small. */
+    /** Largest half-angle, in radians, for which the series approximation is used. */
     private static final double SMALL = 0.1;
-    /** What is so much more than a limit by the first terms of the series is more than it. */
+    /** Safety factor for comparing a series approximation with a limit. */
     private static final double CLEARLY = 1.001;
 
     private final double longitude;
@@ -37,13 +37,13 @@ final class Reach {
         widthLimit = haversine(halfWidth);
     }
 
-    /** The haversine of an arc of {@code meters}: what is compared in place of distances. */
+    /** Returns the haversine of an arc, which is compared instead of the distance. */
     private static double haversine(double meters) {
         double sine = Trigonometry.sin(Math.min(meters / (2 * Sphere.RADIUS_METERS), Math.PI / 2));
         return sine * sine;
     }
 
-    /** How far a place is, in metres; NaN when it lies outside. */
+    /** Returns the distance to a point, or NaN if it is outside the shape. */
     double meters(double placeLongitude, double placeLatitude) {
         double otherLongitude = Sphere.radians(placeLongitude);
         double otherLatitude = Sphere.radians(placeLatitude);
@@ -71,10 +71,7 @@ final class Reach {
         return circle && meters > radius ? Double.NaN : meters;
     }
 
-    /**
-     * Whether a place so far east and north, each halved, is outside: by the first terms of the series, where they are
-     * good.
-     */
+    /** Rejects a point by series approximation. The arguments are half the longitude and latitude differences. */
     private boolean isClearlyOutside(double east, double north) {
         if (Math.abs(east) > SMALL || Math.abs(north) > SMALL) {
             return false;
@@ -91,7 +88,7 @@ final class Reach {
         return u * u + cosine * otherCosine * v * v > radiusLimit * CLEARLY;
     }
 
-    /** Whether a place whose distance along its parallel has this haversine is beyond the eastern or western edge. */
+    /** Returns true if a point with this haversine along its parallel is beyond the east or west edge. */
     private boolean isEastOrWest(double haversine) {
         if (Math.abs(haversine - widthLimit) > widthLimit * SURELY) {
             return haversine > widthLimit;

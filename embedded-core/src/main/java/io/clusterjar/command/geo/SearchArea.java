@@ -5,15 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cells of the grid a search has to look into: the one around its middle and those of the eight around it that
- * the shape may reach. Cells are as small as can be for nine to cover the shape. The order of the cells is the order of
- * unsorted results.
+ * The geohash cells that a search scans: the centre cell and those of its eight neighbours that the shape can overlap.
+ * Uses the smallest cells of which nine cover the shape. The cell order determines the order of unsorted results.
  */
 final class SearchArea {
     private static final double MERCATOR_MAX = 20037726.37;
     private static final int NEAR_POLE = 66;
     private static final int VERY_NEAR_POLE = 80;
-    /** Columns to the east and rows to the north of each cell, in the order in which they are searched. */
+    /** East and north offsets of the cells, in search order. */
     private static final int[][] AROUND = {{0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}
     };
 
@@ -26,7 +25,7 @@ final class SearchArea {
     private SearchArea(GeoPoint center, SearchShape shape) {
         double latitude = center.latitude();
         double latitudeDelta = Sphere.degrees(shape.halfHeightMeters() / Sphere.RADIUS_METERS);
-        // the parallel that is nearer to the pole is the shorter one, and so more degrees are the same distance there
+        // The parallel nearer to the pole is shorter, so the same distance spans more degrees there.
         double widest = latitude < 0 ? latitude - latitudeDelta : latitude + latitudeDelta;
         double longitudeDelta = Sphere.degrees(
                 shape.halfWidthMeters() / Sphere.RADIUS_METERS / Trigonometry.cos(Sphere.radians(widest)));
@@ -41,12 +40,11 @@ final class SearchArea {
         }
     }
 
-    /** The cells to search for {@code shape} around {@code center}, in order. */
     static List<GeoCell> cells(GeoPoint center, SearchShape shape) {
         return new SearchArea(center, shape).cells();
     }
 
-    /** The finest step whose cells are about as large as what is searched. */
+    /** Estimates the precision for a radius, like {@code geohashEstimateStepsByRadius}. */
     private static int step(double reachMeters, double latitude) {
         if (reachMeters == 0) {
             return GeoCell.MAX_STEP;
@@ -78,10 +76,10 @@ final class SearchArea {
         for (int[] way : AROUND) {
             GeoCell cell = middle.neighbor(way[0], way[1]);
             if (isOutOfReach(way[0], way[1]) || cell.equals(last)) {
-                continue; // with few and large cells neighbours are often the same
+                continue; // With very large cells, neighbours often coincide.
             }
             cells.add(cell);
-            last = cells.size() == 1 ? null : cell; // Redis does not compare with the middle
+            last = cells.size() == 1 ? null : cell; // Redis does not compare with the centre cell.
         }
         return cells;
     }

@@ -7,8 +7,8 @@ import io.clusterjar.store.SortedSetValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The words of a search, read in Redis' order, in which errors show. A member that is named as the middle is looked up
- * while reading; when there is no key, what depends on it is passed over.
+ * The arguments of a geospatial search, parsed in Redis' order so that the same error is reported first. A centre
+ * member is looked up during parsing. If the key is missing, the arguments that depend on it are skipped.
  */
 final class SearchOptions {
     private final Args args;
@@ -17,25 +17,25 @@ final class SearchOptions {
     private boolean fromMember;
     private boolean fromPlace;
 
-    /** The middle; null when it is a member of a key that is missing. */
+    /** Null if the centre is a member of a missing key. */
     @Nullable
     GeoPoint center;
-    /** What is searched; null where no key made it needless to be read. */
+    /** Null if parsing was skipped because the key is missing. */
     @Nullable
     SearchShape shape;
 
     boolean withDistance;
     boolean withHash;
     boolean withPlace;
-    /** Whether the first that are found will do, instead of the nearest. */
+    /** The ANY option: return the first matches found instead of the nearest. */
     boolean any;
-    /** 1 for the nearest first, -1 for the farthest first, 0 as they are found. */
+    /** 1 for ascending distance, -1 for descending, 0 for unsorted. */
     int order;
-    /** The most results, 0 for all. */
+    /** Maximum number of results, or 0 for all. */
     long count;
-    /** The word of the key that the result goes to, 0 for none. */
+    /** Argument index of the destination key, or 0. */
     int storeWord;
-    /** Whether distances are stored as scores, and not hashes. */
+    /** True to store distances instead of geohashes as scores. */
     boolean storeDistance;
 
     private SearchOptions(Args args, SearchForm form, @Nullable SortedSetValue source) {
@@ -66,7 +66,7 @@ final class SearchOptions {
         shape = SearchShape.readCircle(args, form.firstOption - 2);
     }
 
-    /** The place of the member at {@code word}; null when there is no key. */
+    /** Returns a member's position, or null if the key is missing. */
     private @Nullable GeoPoint place(int word) {
         if (source == null) {
             return null;
@@ -78,7 +78,7 @@ final class SearchOptions {
         return GeoCell.placeOf(score);
     }
 
-    /** Reads the option at {@code word}; the word behind it. */
+    /** Parses one option and returns the index of the next. */
     private int readOption(int word) {
         int left = args.count() - word - 1;
         if (args.is(word, "withdist")) {

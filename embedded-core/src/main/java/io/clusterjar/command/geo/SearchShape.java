@@ -5,14 +5,11 @@ import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 
 /**
- * The circle or box to search in, around a place that is told later.
- *
- * @param circle whether it is a circle, whose radius is {@code width} and {@code height} both
- * @param width from west to east, in {@code unit}
- * @param height from south to north, in {@code unit}
+ * The circle or box of a search, without its centre. Dimensions are in {@code unit}. For a circle, {@code width} and
+ * {@code height} both hold the radius.
  */
 record SearchShape(boolean circle, double width, double height, GeoUnit unit) {
-    /** {@code radius unit} from {@code word} on. */
+    /** Parses {@code radius unit}. */
     static SearchShape readCircle(Args args, int word) {
         double radius = Words.number(args, word, "ERR need numeric radius");
         if (radius < 0) {
@@ -21,7 +18,7 @@ record SearchShape(boolean circle, double width, double height, GeoUnit unit) {
         return new SearchShape(true, radius, radius, GeoUnit.read(args, word + 1));
     }
 
-    /** {@code width height unit} from {@code word} on. */
+    /** Parses {@code width height unit}. */
     static SearchShape readBox(Args args, int word) {
         double width = Words.number(args, word, "ERR need numeric width");
         double height = Words.number(args, word + 1, "ERR need numeric height");
@@ -31,17 +28,15 @@ record SearchShape(boolean circle, double width, double height, GeoUnit unit) {
         return new SearchShape(false, width, height, GeoUnit.read(args, word + 2));
     }
 
-    /** From the middle to the eastern edge, metres. */
     double halfWidthMeters() {
         return unit.meters() * (circle ? width : width / 2);
     }
 
-    /** From the middle to the northern edge, metres. */
     double halfHeightMeters() {
         return unit.meters() * (circle ? height : height / 2);
     }
 
-    /** From the middle to the farthest edge, metres. */
+    /** Returns the distance from the centre to the farthest point of the shape. */
     double reachMeters() {
         double reach = circle ? width : Math.sqrt(width / 2 * (width / 2) + height / 2 * (height / 2));
         return reach * unit.meters();

@@ -1,8 +1,7 @@
 package io.clusterjar.command.geo;
 
-/** Distances on the earth, taken for a sphere, in metres. */
+/** Distances in metres on a spherical Earth. */
 final class Sphere {
-    /** Its radius. */
     static final double RADIUS_METERS = 6372797.560856;
 
     private static final double RADIANS_PER_DEGREE = Math.PI / 180.0;
@@ -17,7 +16,7 @@ final class Sphere {
         return radians / RADIANS_PER_DEGREE;
     }
 
-    /** Distance of two places along the great circle. */
+    /** Returns the great-circle distance. */
     static double distance(double longitude1, double latitude1, double longitude2, double latitude2) {
         double v = Trigonometry.sin((radians(longitude2) - radians(longitude1)) / 2);
         if (v == 0) {
@@ -30,12 +29,12 @@ final class Sphere {
         return arc(a);
     }
 
-    /** The distance whose haversine is {@code a}. */
+    /** Returns the distance whose haversine is {@code a}. */
     static double arc(double a) {
         return 2.0 * RADIUS_METERS * Trigonometry.asin(Math.sqrt(a));
     }
 
-    /** Distance of two places along a meridian. */
+    /** Returns the distance along a meridian. */
     static double latitudeDistance(double latitude1, double latitude2) {
         return RADIUS_METERS * Math.abs(radians(latitude2) - radians(latitude1));
     }

@@ -1,30 +1,29 @@
 package io.clusterjar.command.geo;
 
 /**
- * Sine, cosine and arcsine, rounded to the nearest double in nearly all cases. C's library does so too,
- * {@link StrictMath} does not: with its last bits, stored distances and the order of places that are almost equally far
- * away would be others than Redis'.
+ * Sine, cosine and arcsine, correctly rounded in nearly all cases, like the C library. {@link StrictMath} differs in
+ * the last bits, which would change stored distances and the order of nearly equidistant points.
  *
- * <p>A sine is made of that of the nearest multiple of 1/{@value #STEPS}, from a table with twice the usual digits, and
- * of a small correction for the rest. Sums and products whose lost digits count are kept in two doubles, after Dekker.
+ * <p>A sine is computed from a double-double table entry for the nearest multiple of 1/{@value #STEPS}, plus a small
+ * correction. Sums and products whose rounding errors matter use Dekker's double-double arithmetic.
  */
 final class Trigonometry {
-    /** Steps of the table in one radian. */
+    /** Table entries per radian. */
     private static final int STEPS = 128;
-    /** A quarter of pi, in steps, rounded up. */
+    /** Pi/4 in table steps, rounded up. */
     private static final int LAST_STEP = 101;
-    /** Arguments beyond this would lose too many digits when multiples of pi are taken off. */
+    /** Above this, argument reduction loses too much precision. */
     private static final double MAX_ANGLE = 1e5;
 
-    /** Below, the first terms of a series are near enough to an angle to begin with. */
+    /** Below this, the series gives a good enough initial arcsine. */
     private static final double SMALL_SINE = 0.1;
 
     private static final double HALF_PI = 0x1.921fb54442d18p0;
     private static final double HALF_PI_REST = 0x1.1a62633145c07p-54;
     private static final double QUADRANTS_PER_RADIAN = 2 / Math.PI;
-    /** Angles up to here, a quarter of pi or less, need not be turned. */
+    /** Angles below this (just under pi/4) need no argument reduction. */
     private static final double NEAREST_QUADRANT = 0.785;
-    /** 2 to the power of 27, plus 1: splits a double in two of half the digits. */
+    /** 2^27 + 1, which splits a double into two halves. */
     private static final double SPLITTER = 0x1.0p27 + 1;
 
     private static final double[] SIN = new double[LAST_STEP + 1];
@@ -38,39 +37,37 @@ final class Trigonometry {
 
     private Trigonometry() {}
 
-    /** Sine of an angle in radians. */
     static double sin(double angle) {
         return Math.abs(angle) < MAX_ANGLE ? turned(angle, 0, 0) : StrictMath.sin(angle);
     }
 
-    /** Cosine of an angle in radians. */
     static double cos(double angle) {
         return Math.abs(angle) < MAX_ANGLE ? turned(angle, 1, 0) : StrictMath.cos(angle);
     }
 
-    /** The angle from 0 to half of pi whose sine is {@code sine}, 0 to 1; NaN when there is none. */
+    /** Returns the arcsine of a value from 0 to 1, or NaN if it is undefined. */
     static double asin(double sine) {
         if (!(sine > 0 && sine < 1)) {
             return StrictMath.asin(sine);
         }
         double angle = sine < SMALL_SINE ? smallAngle(sine) : StrictMath.asin(sine);
-        double missing = -turned(angle, 0, -sine); // how much the sine of what was found is off, to many more digits
+        double missing = -turned(angle, 0, -sine); // Residual of the estimate, in extended precision.
         return angle + missing / Math.sqrt((1 - sine) * (1 + sine));
     }
 
-    /** The first terms of the arcsine's series. */
+    /** Evaluates the first terms of the arcsine series. */
     private static double smallAngle(double sine) {
         double square = sine * sine;
         return sine + sine * square * (1.0 / 6 + square * (3.0 / 40 + square * (15.0 / 336 + square * (105.0 / 3456))));
     }
 
-    /** Sine of {@code angle} plus so many quarter turns, plus {@code offset}: rounded once, after the sum. */
+    /** Returns {@code sin(angle + quarterTurns * pi/2) + offset}, rounded once. */
     private static double turned(double angle, int quarterTurns, double offset) {
         if (Math.abs(angle) < NEAREST_QUADRANT) {
             return nearTable(angle, 0, quarterTurns == 1, false, offset);
         }
         double quadrants = Math.rint(angle * QUADRANTS_PER_RADIAN);
-        // what is left of the angle, in two doubles: angle - quadrants * pi/2
+        // The reduced angle as a double-double: angle - quadrants * pi/2.
         double turned = quadrants * HALF_PI;
         double turnedRest = productRest(quadrants, HALF_PI, turned);
         double high = angle - turned;
@@ -83,11 +80,11 @@ final class Trigonometry {
         return nearTable(left, leftRest, (quadrant & 1) == 1, negative, offset);
     }
 
-    /** Sine or cosine of an angle of at most a quarter of pi, given in two doubles; then its sign, then the offset. */
+    /** Returns the sine or cosine of a double-double angle of at most pi/4, optionally negated, plus the offset. */
     private static double nearTable(double angle, double angleRest, boolean cosine, boolean negative, double offset) {
         boolean mirrored = angle < 0;
         int step = (int) Math.rint(Math.abs(angle) * STEPS);
-        double size = Math.abs(angle) - (double) step / STEPS; // exact
+        double size = Math.abs(angle) - (double) step / STEPS; // Exact.
         double sizeRest = mirrored ? -angleRest : angleRest;
 
         double square = size * size;
@@ -117,15 +114,14 @@ final class Trigonometry {
         return whole + (sumRest(high, offset, whole) + low);
     }
 
-    // ---- what rounding has lost
 
-    /** What {@code sum}, the rounded sum of two doubles, lacks. */
+    /** Returns the rounding error of {@code sum = a + b}. */
     private static double sumRest(double a, double b, double sum) {
         double part = sum - a;
         return (a - (sum - part)) + (b - part);
     }
 
-    /** What {@code product}, the rounded product of two doubles, lacks. */
+    /** Returns the rounding error of {@code product = a * b}. */
     private static double productRest(double a, double b, double product) {
         double aSplit = a * SPLITTER;
         double aHigh = aSplit - (aSplit - a);
@@ -136,7 +132,7 @@ final class Trigonometry {
         return aLow * bLow - (product - aHigh * bHigh - aLow * bHigh - aHigh * bLow);
     }
 
-    // ---- the table: sines and cosines of sums of steps
+    // ---- Table construction with the angle addition formulas
 
     private static void fillTable() {
         double step = 1.0 / STEPS;
@@ -156,14 +152,11 @@ final class Trigonometry {
         }
     }
 
-    /**
-     * The series of sine or cosine at {@code x}: each term is the last one times x² over the next two whole numbers,
-     * negated.
-     */
+    /** Evaluates the Taylor series of sine or cosine, given its first term and that term's power. */
     private static double[] series(double first, int power, double x) {
         double[] term = {first, 0};
         double[] sum = {first, 0};
-        double square = x * x; // exact: a power of two
+        double square = x * x; // Exact, because x is a power of two.
         for (int i = power + 1; i < power + 16; i += 2) {
             double divisor = i * (i + 1.0);
             double high = -term[0] * square / divisor;

@@ -1,5 +1,6 @@
 /**
- * Commands on places: sorted sets whose scores are geohashes. Knows the call and the store, and nothing of connections.
+ * Geospatial commands on sorted sets whose scores are geohashes, dispatched by {@link GeoCommands}. Must not depend on
+ * connections.
  */
 @NullMarked
 package io.clusterjar.command.geo;

@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 
-/** The commands on hashes. */
+/** Dispatches the hash commands. */
 public final class HashCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

@@ -16,7 +16,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.HashValue;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that count in fields. */
+/** {@code HINCRBY} and {@code HINCRBYFLOAT}. */
 final class HashCounters {
     private HashCounters() {}
 

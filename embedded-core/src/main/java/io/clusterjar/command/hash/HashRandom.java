@@ -20,9 +20,9 @@ import java.util.Map;
 /** {@code HRANDFIELD}. */
 final class HashRandom {
     private static final String OUT_OF_RANGE = "ERR value is out of range";
-    /** Draws that may repeat themselves end here: Redis would take all memory before it gave up. */
+    /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
     private static final long MAX_DRAWS = 1L << 24;
-    /** When more than one in so many fields is wanted, they are drawn from a copy of all. */
+    /** If at least 1/3 of the fields is requested, they are selected in one pass over the hash. */
     private static final int FEW = 3;
 
     private HashRandom() {}
@@ -99,7 +99,10 @@ final class HashRandom {
         }
     }
 
-    /** Up to {@code count} different fields: all in their order, a few of a large table as they are drawn. */
+    /**
+     * Returns up to {@code count} distinct fields: in random order for a small sample of a hash table, otherwise in
+     * iteration order.
+     */
     private static Collection<Field> distinct(Call call, HashValue hash, long count) {
         RandomSource random = call.random();
         Growth growth = Growth.toReply(call, null);
@@ -114,7 +117,8 @@ final class HashRandom {
             return drawn.values();
         }
         List<Field> chosen = new ArrayList<>();
-        long[] left = {hash.size(), Math.min(count, hash.size())}; // still to come, still wanted
+        // Fields not yet visited, and fields still to select.
+        long[] left = {hash.size(), Math.min(count, hash.size())};
         hash.showWhile((field, value) -> {
             if (left[0] <= left[1] || random.nextInt((int) left[0]) < left[1]) {
                 growth.add(field.length());

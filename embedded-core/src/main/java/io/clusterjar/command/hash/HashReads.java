@@ -9,7 +9,7 @@ import io.clusterjar.store.Listpack;
 import io.clusterjar.store.Slice;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that only read hashes. */
+/** Read-only hash commands. */
 final class HashReads {
     private HashReads() {}
 
@@ -27,7 +27,7 @@ final class HashReads {
         return call.reply().done();
     }
 
-    /** The value of the field at {@code word}, straight from where it lies. */
+    /** Replies with a field's value without an intermediate copy. */
     private static CallOutcome value(Call call, @Nullable HashValue hash, int word) {
         Reply reply = call.reply();
         Args args = call.args();

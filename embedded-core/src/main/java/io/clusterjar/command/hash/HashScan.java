@@ -24,7 +24,7 @@ final class HashScan {
             Growth growth = Growth.toReply(call, null);
             next = hash.scan(cursor, options.count(), (field, value) -> {
                 if (options.matches(field.toBytes())) {
-                    growth.add(0); // they stay where they are
+                    growth.add(0); // Slices do not copy their bytes.
                     found.add(field);
                     found.add(value);
                 }

@@ -8,7 +8,7 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.HashValue;
 
-/** The commands that set and remove fields. */
+/** Commands that set and delete hash fields. */
 final class HashWrites {
     private HashWrites() {}
 
@@ -21,7 +21,7 @@ final class HashWrites {
         return call.reply().ok();
     }
 
-    /** Sets all fields that the call names; how many are new. */
+    /** Sets all field-value pairs and returns the number of new fields. */
     private static int setPairs(Call call, String name) {
         Args args = call.args();
         int count = args.count();
@@ -73,9 +73,8 @@ final class HashWrites {
         return call.reply().integer(removed);
     }
 
-    // ---- what setting has in common
 
-    /** The hash at word 1, a new one if there is none. */
+    /** Returns the hash at argument 1, creating it if necessary. */
     static HashValue toWrite(Call call) {
         HashValue hash = call.write(1, HashValue.class);
         if (hash == null) {
@@ -85,13 +84,16 @@ final class HashWrites {
         return hash;
     }
 
-    /** Makes a table of a hash that is to take words if one is too long for a listpack, or there are too many. */
+    /**
+     * Converts a listpack to a hash table if the arguments are too long or too many, like
+     * {@code hashTypeTryConversion}.
+     */
     static void makeFit(Call call, HashValue hash, int firstWord, int lastWord) {
         if (hash.listpack() == null) {
             return;
         }
         if ((lastWord - firstWord + 1) / 2 > call.config().number(ConfigKey.HASH_MAX_LISTPACK_ENTRIES)) {
-            hash.toTable(); // fields that are named twice are not looked for
+            hash.toTable(); // Duplicate fields are counted too.
             return;
         }
         long limitBytes = call.config().number(ConfigKey.HASH_MAX_LISTPACK_VALUE);
@@ -122,7 +124,7 @@ final class HashWrites {
         return added;
     }
 
-    /** Makes a table of a listpack that has more fields than it may. */
+    /** Converts a listpack to a hash table if it exceeds {@code hash-max-listpack-entries}. */
     static void keepFew(Call call, HashValue hash) {
         if (hash.listpack() != null && hash.size() > call.config().number(ConfigKey.HASH_MAX_LISTPACK_ENTRIES)) {
             hash.toTable();

@@ -1,4 +1,4 @@
-/** Commands on hashes. Knows the call and the store, and nothing of connections. */
+/** Hash commands, dispatched by {@link HashCommands}. Must not depend on connections. */
 @NullMarked
 package io.clusterjar.command.hash;
 

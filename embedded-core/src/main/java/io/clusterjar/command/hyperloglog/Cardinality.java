@@ -30,7 +30,7 @@ final class Cardinality {
         return call.reply().integer(changes > 0);
     }
 
-    /** The HyperLogLog at word 1, ready to be changed: a new one when there was none. */
+    /** Prepares the HyperLogLog at argument 1 for modification, creating it if necessary. */
     private static HyperLogLog ready(Call call, @Nullable HyperLogLog found) {
         if (found != null) {
             found.makeRaw();
@@ -56,9 +56,7 @@ final class Cardinality {
         return call.reply().integer(HyperLogLog.estimate(highest));
     }
 
-    /**
-     * Counts again only if the estimate in the header is stale; a new one is a change of the key that replicas hear of.
-     */
+    /** Recomputes the cardinality if the cached one is stale. Updating the cache modifies the key and is replicated. */
     private static CallOutcome countOne(Call call) {
         HyperLogLog log = HyperLogLog.of(call, call.readEntry(1));
         if (log == null) {

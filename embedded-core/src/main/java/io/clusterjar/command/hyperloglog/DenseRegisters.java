@@ -3,28 +3,25 @@ package io.clusterjar.command.hyperloglog;
 import io.clusterjar.base.Bytes;
 
 /**
- * The registers of a dense HyperLogLog: six bits each, one after the other behind the header, from the lowest bit of
- * each byte to its highest.
+ * The dense HyperLogLog encoding: 6-bit registers, packed after the header from the least significant bit of each byte.
  *
  * <pre>
- *   byte      |    0    |    1    |    2    |
- *   register  | 11000000 | 22221111 | 33333322 |     highest bit first
+ *   byte      |    0     |    1     |    2     |
+ *   register  | 11000000 | 22221111 | 33333322 |     most significant bit first
  * </pre>
  */
 final class DenseRegisters {
-    /** Length of a dense HyperLogLog. */
     static final int LENGTH_BYTES = HyperLogLog.HEADER_BYTES + HyperLogLog.REGISTERS * 6 / 8;
 
     private static final int MASK = 63;
 
     private DenseRegisters() {}
 
-    /** Register {@code index}. */
     static int get(byte[] bytes, int index) {
         return pair(bytes, index) >>> (index * 6 & 7) & MASK;
     }
 
-    /** Raises register {@code index} to {@code value}; whether it was lower. */
+    /** Raises a register to {@code value}. Returns true if it was lower. */
     static boolean raise(byte[] bytes, int index, int value) {
         int shift = index * 6 & 7;
         int pair = pair(bytes, index);
@@ -44,13 +41,13 @@ final class DenseRegisters {
         return HyperLogLog.HEADER_BYTES + (index * 6 >>> 3);
     }
 
-    /** The two bytes that hold a register; the last register lies in one alone. */
+    /** Returns the one or two bytes that hold a register, without reading past the last register. */
     private static int pair(byte[] bytes, int index) {
         int at = at(index);
         return (index * 6 & 7) > 2 ? Bytes.shortLe(bytes, at) : bytes[at] & 0xff;
     }
 
-    /** Raises {@code highest}, one byte a register, to what is here. */
+    /** Merges these registers into {@code max}, which has one byte per register. */
     static void mergeInto(byte[] highest, byte[] bytes) {
         int index = 0;
         for (int at = HyperLogLog.HEADER_BYTES; at < LENGTH_BYTES; at += 3) {
@@ -63,7 +60,7 @@ final class DenseRegisters {
         }
     }
 
-    /** Adds to {@code histogram} how many registers hold which value. */
+    /** Adds the register values to a histogram. */
     static void count(byte[] bytes, int[] histogram) {
         for (int at = HyperLogLog.HEADER_BYTES; at < LENGTH_BYTES; at += 3) {
             int four = four(bytes, at);
@@ -74,12 +71,12 @@ final class DenseRegisters {
         }
     }
 
-    /** Four registers, from three bytes. */
+    /** Reads four registers from three bytes. */
     private static int four(byte[] bytes, int at) {
         return Bytes.shortLe(bytes, at) | (bytes[at + 2] & 0xff) << 16;
     }
 
-    /** Sets all to {@code registers}, one byte each. */
+    /** Sets all registers from an array with one byte per register. */
     static void set(byte[] bytes, byte[] registers) {
         int index = 0;
         for (int at = HyperLogLog.HEADER_BYTES; at < LENGTH_BYTES; at += 3) {
@@ -93,7 +90,7 @@ final class DenseRegisters {
         }
     }
 
-    /** A dense HyperLogLog with the header of another one and with {@code registers}, one byte each. */
+    /** Builds a dense HyperLogLog from an existing header and one byte per register. */
     static byte[] of(byte[] registers, byte[] header) {
         byte[] bytes = new byte[LENGTH_BYTES];
         System.arraycopy(header, 0, bytes, 0, HyperLogLog.HEADER_BYTES);

@@ -1,18 +1,18 @@
 package io.clusterjar.command.hyperloglog;
 
 /**
- * How many different elements a HyperLogLog has seen, from how often each register value occurs: the estimator of Otmar
- * Ertl, "New cardinality estimation algorithms for HyperLogLog sketches" (2017), as Redis has it since 5.0.
+ * The cardinality estimator that Redis has used since 5.0, from Otmar Ertl, "New cardinality estimation algorithms for
+ * HyperLogLog sketches" (2017).
  */
 final class Estimator {
     /** 1 / (2 ln 2). */
     private static final double ALPHA = 0.7213475204444817;
-    /** Bits of a hash that are not the register's index. */
+    /** Hash bits that remain after the register index. */
     private static final int HASH_BITS = 50;
 
     private Estimator() {}
 
-    /** The estimate; {@code histogram[v]} says how many registers hold {@code v}. */
+    /** Estimates the cardinality. {@code histogram[v]} is the number of registers with value {@code v}. */
     static long estimate(int[] histogram) {
         double registers = HyperLogLog.REGISTERS;
         double sum = registers * tau((registers - histogram[HASH_BITS + 1]) / registers);

@@ -9,21 +9,17 @@ import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A string that holds a HyperLogLog: a header, then registers, sparse ({@link SparseRegisters}) or dense
- * ({@link DenseRegisters}).
+ * A view of a string as a HyperLogLog: a header followed by {@link SparseRegisters} or {@link DenseRegisters}.
  *
  * <pre>
- *   0      4          5            8                       16
- *   | HYLL | encoding | not used   | cardinality, or stale | registers ...
+ *   0      4          5        8                    16
+ *   | HYLL | encoding | unused | cached cardinality | registers ...
  * </pre>
  *
- * <p>The encoding is 0 for dense and 1 for sparse. The cardinality is little-endian; its highest bit says that it is
- * stale.
+ * <p>The encoding is 0 for dense and 1 for sparse. The cardinality is little-endian, and its top bit marks it as stale.
  */
 final class HyperLogLog {
-    /** Length of the header. */
     static final int HEADER_BYTES = 16;
-    /** How many registers. */
     static final int REGISTERS = 1 << 14;
 
     private static final int INDEX_BITS = 14;
@@ -32,7 +28,7 @@ final class HyperLogLog {
     private static final byte DENSE = 0;
     private static final byte SPARSE = 1;
     private static final byte[] MAGIC = Bytes.latin1("HYLL");
-    /** One more than the greatest value of a register. */
+    /** Number of possible register values. */
     private static final int LEVELS = 64;
 
     private final StringValue string;
@@ -41,7 +37,7 @@ final class HyperLogLog {
         this.string = string;
     }
 
-    /** An empty one, sparse. */
+    /** Creates an empty, sparse HyperLogLog. */
     static HyperLogLog create() {
         byte[] bytes = new byte[HEADER_BYTES + 2];
         System.arraycopy(MAGIC, 0, bytes, 0, MAGIC.length);
@@ -51,8 +47,8 @@ final class HyperLogLog {
     }
 
     /**
-     * The one under a key, null when there is no key; {@code WRONGTYPE} when the key holds anything else. One that is far
-     * longer than any needs to be may take little, but is brought together to be read: then it is asked for memory.
+     * Returns the HyperLogLog of an entry, or null for a missing key. Throws {@code WRONGTYPE} for any other value. An
+     * oversized, chunked string is flattened for reading, so its memory is reserved first.
      */
     static @Nullable HyperLogLog of(Call call, @Nullable KeyEntry entry) {
         StringValue string = Call.cast(entry, StringValue.class);
@@ -81,27 +77,25 @@ final class HyperLogLog {
         return encoding == SPARSE || (encoding == DENSE && string.lengthBytes() == DenseRegisters.LENGTH_BYTES);
     }
 
-    /** What is answered when the runs of a sparse one do not cover all registers. */
+    /** Returns the error for sparse runs that do not cover exactly all registers. */
     private static CommandError corrupt() {
         return new CommandError("INVALIDOBJ Corrupted HLL object detected");
     }
 
-    /** The string itself. */
     StringValue string() {
         return string;
     }
 
-    /** Whether it is sparse. */
     boolean isSparse() {
         return string.byteAt(ENCODING_AT) == SPARSE;
     }
 
-    /** The string becomes {@code raw}, as any that is about to be changed in place. */
+    /** Converts the string to {@code raw}, as before any in-place modification. */
     void makeRaw() {
         string.growTo(string.lengthBytes());
     }
 
-    /** Turns it dense; whether it was not. */
+    /** Converts to the dense encoding. Returns true if it was sparse. */
     boolean toDense() {
         if (!isSparse()) {
             return false;
@@ -111,9 +105,8 @@ final class HyperLogLog {
         return true;
     }
 
-    // ---- adding
 
-    /** Adds an element; whether any register rose. */
+    /** Adds an element. Returns true if a register changed. */
     boolean add(Call call, byte[] source, int offset, int length) {
         long hash = MurmurHash.of(source, offset, length);
         int index = (int) hash & REGISTERS - 1;
@@ -121,7 +114,7 @@ final class HyperLogLog {
         return raise(call, index, Long.numberOfTrailingZeros(rest) + 1);
     }
 
-    /** Raises register {@code index} to {@code level}; whether it was lower. */
+    /** Raises a register to {@code level}. Returns true if it was lower. */
     boolean raise(Call call, int index, int level) {
         if (isSparse()) {
             long limit = call.config().number(ConfigKey.HLL_SPARSE_MAX_BYTES);
@@ -130,7 +123,7 @@ final class HyperLogLog {
                     return false;
                 }
                 case RAISED -> {
-                    makeStale(); // now, for another element may yet show that the rest is damaged
+                    makeStale(); // Invalidate now, because a later element can fail on corrupt data.
                     return true;
                 }
                 case CORRUPT -> throw corrupt();
@@ -140,7 +133,7 @@ final class HyperLogLog {
         return DenseRegisters.raise(string.array(), index, level);
     }
 
-    /** Raises all registers to {@code highest}, a byte each, which is nowhere lower than they are. */
+    /** Sets all registers from {@code max}, which has one byte per register and no value below the current one. */
     void raiseAll(Call call, byte[] highest) {
         for (int index = 0; index < highest.length; index++) {
             if (!isSparse()) {
@@ -153,16 +146,15 @@ final class HyperLogLog {
         }
     }
 
-    // ---- reading
 
-    /** All registers, a byte each. */
+    /** Returns the registers, one byte each. */
     byte[] registers() {
         byte[] values = new byte[REGISTERS];
         mergeInto(values);
         return values;
     }
 
-    /** Raises {@code highest}, one byte a register, to what is here. */
+    /** Merges the registers into {@code max}, which has one byte per register. */
     void mergeInto(byte[] highest) {
         if (!isSparse()) {
             DenseRegisters.mergeInto(highest, string.array());
@@ -171,7 +163,6 @@ final class HyperLogLog {
         }
     }
 
-    /** How many different elements were added, about. */
     long estimate() {
         int[] histogram = new int[LEVELS];
         if (!isSparse()) {
@@ -182,7 +173,7 @@ final class HyperLogLog {
         return Estimator.estimate(histogram);
     }
 
-    /** The estimate for registers of a byte each. */
+    /** Estimates the cardinality from one byte per register. */
     static long estimate(byte[] registers) {
         int[] histogram = new int[LEVELS];
         for (byte register : registers) {
@@ -191,19 +182,16 @@ final class HyperLogLog {
         return Estimator.estimate(histogram);
     }
 
-    // ---- the cardinality in the header
 
-    /** The estimate that is kept in the header; negative when it is stale. */
+    /** Returns the cached cardinality, which is negative if stale. */
     long cached() {
         return Bytes.longLe(string.array(), CARDINALITY_AT);
     }
 
-    /** Keeps an estimate. */
     void cache(long estimate) {
         Bytes.putLongLe(string.growTo(string.lengthBytes()), CARDINALITY_AT, estimate);
     }
 
-    /** Says that the kept estimate is stale. */
     void makeStale() {
         string.array()[HEADER_BYTES - 1] |= (byte) 0x80;
     }

@@ -16,17 +16,13 @@ import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 
-/** The commands on HyperLogLogs. */
+/** Metadata of the HyperLogLog commands. */
 enum HyperLogLogCommand implements CommandRow {
-    /** {@code PFADD}. */
     PFADD("pfadd", -2, DENYOOM | FAST | WRITE, KeySpec.key(1, RW | INSERT)),
-    /** {@code PFCOUNT}: keeps what it counted in the key, and so writes. */
+    /** Updates the cached cardinality, so it can modify the key. */
     PFCOUNT("pfcount", -2, READONLY | MAY_REPLICATE, KeySpec.keys(1, -1, RW | ACCESS)),
-    /** {@code PFDEBUG}. */
     PFDEBUG("pfdebug", 3, ADMIN | DENYOOM | WRITE, KeySpec.key(2, RW | ACCESS)),
-    /** {@code PFMERGE}. */
     PFMERGE("pfmerge", -2, DENYOOM | WRITE, KeySpec.key(1, RW | ACCESS | INSERT), KeySpec.keys(2, -1, RO | ACCESS)),
-    /** {@code PFSELFTEST}. */
     PFSELFTEST("pfselftest", 1, ADMIN);
 
     private final CommandSpec spec;

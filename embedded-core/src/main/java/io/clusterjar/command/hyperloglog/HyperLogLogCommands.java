@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 
-/** The commands on HyperLogLogs. */
+/** Dispatches the HyperLogLog commands. */
 public final class HyperLogLogCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

@@ -6,13 +6,13 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandError;
 import io.clusterjar.protocol.Args;
 
-/** {@code PFDEBUG} and {@code PFSELFTEST}: looks into HyperLogLogs, and at whether they work. */
+/** {@code PFDEBUG} and {@code PFSELFTEST}. */
 final class Inspection {
-    /** So many elements the self test adds; it looks at the estimate at each power of ten. */
+    /** Elements that the self-test adds. It checks the estimate at each power of ten. */
     private static final int TEST_ELEMENTS = 1_000_000;
-    /** Standard error of an estimate, with as many registers as there are. */
+    /** Standard error for 16,384 registers. */
     private static final double STANDARD_ERROR = 1.04 / 128;
-    /** The self test fails only when an estimate is further off than so many standard errors. */
+    /** Tolerance of the self-test, in standard errors. */
     private static final int TOLERATED_ERRORS = 6;
 
     private Inspection() {}
@@ -69,7 +69,6 @@ final class Inspection {
         return call.reply().bulk(text.toString());
     }
 
-    // ---- PFSELFTEST
 
     static CallOutcome selfTest(Call call) {
         HyperLogLog sparse = HyperLogLog.create();

@@ -2,9 +2,7 @@ package io.clusterjar.command.hyperloglog;
 
 import io.clusterjar.base.Bytes;
 
-/**
- * MurmurHash64A, with the seed that Redis has always used for HyperLogLogs: other hashes would give other registers.
- */
+/** MurmurHash64A with Redis' HyperLogLog seed. Any other hash would produce incompatible registers. */
 final class MurmurHash {
     private static final long MULTIPLIER = 0xc6a4a7935bd1e995L;
     private static final long SEED = 0xadc83b19L;
@@ -12,7 +10,6 @@ final class MurmurHash {
 
     private MurmurHash() {}
 
-    /** 64 well mixed bits of some bytes. */
     static long of(byte[] bytes, int offset, int length) {
         long hash = SEED ^ length * MULTIPLIER;
         int at = offset;

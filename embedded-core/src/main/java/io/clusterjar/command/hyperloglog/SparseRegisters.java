@@ -3,42 +3,37 @@ package io.clusterjar.command.hyperloglog;
 import io.clusterjar.store.StringValue;
 
 /**
- * The registers of a sparse HyperLogLog: runs of equal registers, one behind the other, that together cover all of
- * them.
+ * The sparse HyperLogLog encoding: a sequence of runs that together cover all registers.
  *
  * <pre>
- *   ZERO   00llllll            l + 1 registers (1 to 64) that are 0
- *   XZERO  01llllll llllllll   l + 1 registers (1 to 16384) that are 0
- *   VAL    1vvvvvll            l + 1 registers (1 to 4) that are v + 1 (1 to 32)
+ *   ZERO   00llllll            l + 1 registers (1 to 64) with value 0
+ *   XZERO  01llllll llllllll   l + 1 registers (1 to 16384) with value 0
+ *   VAL    1vvvvvll            l + 1 registers (1 to 4) with value v + 1 (1 to 32)
  * </pre>
  *
- * <p>Registers are raised in place, exactly as Redis does it, so that equal histories give equal bytes.
+ * <p>Registers are updated in place exactly like {@code hllSparseSet}, so the same commands produce the same bytes.
  */
 final class SparseRegisters {
-    /** The greatest value that a run can show. */
+    /** The largest value that a run can encode. */
     static final int MAX_VALUE = 32;
 
     private static final int FAR_BEHIND = 2 * HyperLogLog.REGISTERS;
     private static final int MAX_VALUE_RUN = 4;
     private static final int MAX_ZERO_RUN = 64;
-    /** How many runs are looked at for neighbours that have become equal. */
+    /** Number of runs examined for merging after an update. */
     private static final int JOIN_RUNS = 5;
 
-    /** What became of raising a register. */
     enum Raise {
-        /** It was as high already. */
         UNCHANGED,
-        /** It is raised. */
         RAISED,
-        /** It cannot be shown within the limit: the HyperLogLog must become dense first. */
+        /** The value or size limit is exceeded. The caller must convert to the dense encoding. */
         NO_ROOM,
-        /** The runs do not cover it. */
+        /** The runs do not cover the register. */
         CORRUPT
     }
 
     private SparseRegisters() {}
 
-    // ---- runs
 
     private static boolean isValue(byte[] bytes, int at) {
         return bytes[at] < 0;
@@ -48,12 +43,12 @@ final class SparseRegisters {
         return (bytes[at] & 0xc0) == 0x40;
     }
 
-    /** How many bytes the run at {@code at} takes. */
+    /** Returns the encoded size of a run in bytes. */
     private static int width(byte[] bytes, int at) {
         return isLongZero(bytes, at) ? 2 : 1;
     }
 
-    /** How many registers the run at {@code at} covers; a run that is cut off ends in a zero. */
+    /** Returns the number of registers in a run. The missing byte of a truncated run is read as 0. */
     private static int span(byte[] bytes, int at, int end) {
         if (isValue(bytes, at)) {
             return (bytes[at] & 3) + 1;
@@ -62,7 +57,6 @@ final class SparseRegisters {
         return isLongZero(bytes, at) ? (high << 8 | (at + 1 < end ? bytes[at + 1] & 0xff : 0)) + 1 : high + 1;
     }
 
-    /** What the registers of the run at {@code at} are. */
     private static int value(byte[] bytes, int at) {
         return isValue(bytes, at) ? (bytes[at] >> 2 & 31) + 1 : 0;
     }
@@ -81,23 +75,19 @@ final class SparseRegisters {
         return at + 1;
     }
 
-    /** Writes one run of zeros that covers all registers at {@code at} of {@code target}. */
+    /** Writes a single zero run that covers all registers. */
     static void putEmpty(byte[] target, int at) {
         putZeros(target, at, HyperLogLog.REGISTERS);
     }
 
-    // ---- all of them
 
-    /** Sees a run. */
     @FunctionalInterface
     interface Visitor {
-        /**
-         * {@code span} registers from {@code first} on are {@code value}; {@code wide} when the run takes two bytes.
-         */
+        /** Receives a run of {@code span} registers starting at {@code first}. {@code wide} marks an XZERO run. */
         void run(int first, int span, int value, boolean wide);
     }
 
-    /** Visits all runs; how many registers they cover. */
+    /** Visits all runs and returns the number of registers covered. */
     static int forEach(StringValue value, Visitor visitor) {
         byte[] bytes = value.array();
         int end = value.lengthBytes();
@@ -105,12 +95,12 @@ final class SparseRegisters {
         for (int at = HyperLogLog.HEADER_BYTES; at < end; at += width(bytes, at)) {
             int span = span(bytes, at, end);
             visitor.run(first, span, value(bytes, at), isLongZero(bytes, at));
-            first = Math.min(first + span, FAR_BEHIND); // a damaged one may claim any number
+            first = Math.min(first + span, FAR_BEHIND); // Corrupt data could overflow the sum.
         }
         return first;
     }
 
-    /** Raises {@code highest}, one byte a register, to what is here; false when the runs do not cover all registers. */
+    /** Merges the registers into {@code max}. Returns false if the runs are corrupt. */
     static boolean mergeInto(byte[] highest, StringValue value) {
         int covered = forEach(value, (first, span, level, wide) -> {
             if (first + span <= HyperLogLog.REGISTERS && level > 0) {
@@ -122,16 +112,13 @@ final class SparseRegisters {
         return covered == HyperLogLog.REGISTERS;
     }
 
-    /**
-     * Adds to {@code histogram} how many registers hold which value; false when the runs do not cover all registers.
-     */
+    /** Adds the register values to a histogram. Returns false if the runs are corrupt. */
     static boolean count(StringValue value, int[] histogram) {
         return forEach(value, (first, span, level, wide) -> histogram[level] += span) == HyperLogLog.REGISTERS;
     }
 
-    // ---- one of them
 
-    /** Raises register {@code index} to {@code level} unless it is as high, or the string would be too long for it. */
+    /** Raises a register to {@code level}, unless it is already as high or the string would grow too long. */
     static Raise raise(StringValue value, int index, int level, long maxLengthBytes) {
         if (level > MAX_VALUE) {
             return Raise.NO_ROOM;
@@ -173,7 +160,9 @@ final class SparseRegisters {
         return Raise.RAISED;
     }
 
-    /** Writes a run anew, its register {@code within} raised to {@code level}; how many bytes that takes. */
+    /**
+     * Splits a run around the register at {@code position}, which is set to {@code level}. Returns the encoded size.
+     */
     private static int split(byte[] runs, int old, int within, int span, int level) {
         int rest = span - within - 1;
         int at = 0;
@@ -192,7 +181,7 @@ final class SparseRegisters {
         return at + 1;
     }
 
-    /** Joins neighbouring runs of one value near {@code from}, as far as Redis looks. */
+    /** Merges adjacent runs of equal value, examining as many as Redis does. */
     private static void joinEqual(StringValue string, int from) {
         byte[] bytes = string.array();
         int at = from;
@@ -206,7 +195,7 @@ final class SparseRegisters {
                 int span = (bytes[at] & 3) + (bytes[at + 1] & 3) + 2;
                 if (value == value(bytes, at + 1) && span <= MAX_VALUE_RUN) {
                     string.splice(at, 2, new byte[] {valueRun(value, span)}, 0, 1);
-                    continue; // the joined run may join the next
+                    continue; // The merged run can merge with the next one.
                 }
             }
             at++;

@@ -1,6 +1,6 @@
 /**
- * Commands on HyperLogLogs, which are strings of a certain form. Knows the call and the store, and nothing of
- * connections.
+ * HyperLogLog commands, dispatched by {@link HyperLogLogCommands}. {@link HyperLogLog} implements Redis' string format.
+ * Must not depend on connections.
  */
 @NullMarked
 package io.clusterjar.command.hyperloglog;

@@ -8,31 +8,29 @@ import io.clusterjar.command.KeyEvent;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.ListValue;
 
-/** What the commands that change lists share. */
+/** Helpers shared by the commands that modify lists. */
 final class ListChanges {
     static final byte[] LPOP = Bytes.latin1("LPOP");
     static final byte[] RPOP = Bytes.latin1("RPOP");
 
     private ListChanges() {}
 
-    /** A new list under the configured limit. */
     static ListValue create(Call call) {
         return new ListValue(nodeLimit(call));
     }
 
-    /** {@code list-max-listpack-size}. */
     static int nodeLimit(Call call) {
         return Encodings.listNodeLimit(call.config());
     }
 
-    /** Says that {@code count} elements were taken off one end, and removes the key when none is left. */
+    /** Signals that elements were popped, and deletes the key if the list is empty. */
     static void elementsRemoved(Call call, int key, ListValue list, boolean atHead, long count) {
         call.changed(key, KeyEvent.LIST, atHead ? "lpop" : "rpop");
         call.dirty(count - 1);
         shrunk(call, key, list);
     }
 
-    /** Removes the key when its list is empty, or lets the list become smaller. */
+    /** Deletes the key if the list is empty. Otherwise lets the list convert to a smaller encoding. */
     static void shrunk(Call call, int key, ListValue list) {
         if (list.size() == 0) {
             call.remove(key);
@@ -42,7 +40,7 @@ final class ListChanges {
         }
     }
 
-    /** {@code LEFT} is true, {@code RIGHT} false. */
+    /** Parses {@code LEFT} (true) or {@code RIGHT} (false). */
     static boolean isLeft(Args args, int word) {
         if (args.is(word, "left")) {
             return true;

@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 
-/** The commands on lists. */
+/** Dispatches the list commands. */
 public final class ListCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

@@ -9,7 +9,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.ListValue;
 import io.clusterjar.store.ValueType;
 
-/** Commands that take an element from one list and add it to another, waiting for it or not. */
+/** {@code LMOVE}, {@code RPOPLPUSH} and their blocking variants. */
 final class ListMoves {
     private static final byte[] LMOVE = Bytes.latin1("LMOVE");
     private static final byte[] RPOPLPUSH = Bytes.latin1("RPOPLPUSH");

@@ -11,7 +11,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.ListValue;
 import io.clusterjar.store.ValueType;
 
-/** Commands that take elements off one end of a list, or of the first list that has some. */
+/** {@code LPOP}, {@code RPOP}, {@code LMPOP} and their blocking variants. */
 final class ListPops {
     private ListPops() {}
 

@@ -10,7 +10,7 @@ import io.clusterjar.store.ListValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands that look at a list. */
+/** Read-only list commands. */
 final class ListReads {
     private ListReads() {}
 

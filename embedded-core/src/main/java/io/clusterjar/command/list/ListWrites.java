@@ -8,7 +8,7 @@ import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.ListValue;
 
-/** Commands that add, replace and remove elements. */
+/** Commands that add, replace and remove list elements. */
 final class ListWrites {
     private ListWrites() {}
 
@@ -65,7 +65,7 @@ final class ListWrites {
         if (list == null) {
             throw new CommandError("ERR no such key");
         }
-        int index = (int) Words.integer(args, 2); // Redis reads a long, too, and keeps its lower half since 7.2
+        int index = (int) Words.integer(args, 2); // Redis 7.2 also parses a long and truncates it to an int.
         int nodeLimit = ListChanges.nodeLimit(call);
         list.willGrow(args.length(3), 1, nodeLimit);
         if (!list.set(index, args.buffer(), args.offset(3), args.length(3))) {

@@ -1,6 +1,4 @@
-/**
- * The commands on lists: rows, and their handlers over the value types of the store.
- */
+/** List commands, dispatched by {@link ListCommands}. Must not depend on connections. */
 @NullMarked
 package io.clusterjar.command.list;
 

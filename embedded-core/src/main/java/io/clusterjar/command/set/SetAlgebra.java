@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Union, intersection and difference of sets, replied or stored. A key that is missing counts as an empty set. */
+/** Union, intersection and difference of sets. A missing key counts as an empty set. */
 final class SetAlgebra {
 
     private SetAlgebra() {}
@@ -53,7 +53,7 @@ final class SetAlgebra {
     static CallOutcome sinterstore(Call call) {
         EncodingLimits limits = Encodings.limits(call.config());
         List<SetValue> sets = bySize(sets(call, 2));
-        // As the smallest is, but integers are gathered in a listpack when it is a table.
+        // Start with an intset if the smallest set is one. Otherwise start with a listpack, even for integers.
         SetValue result =
                 sets.isEmpty() || sets.get(0).intset() != null ? new SetValue() : new SetValue(new Listpack());
         Growth growth = Growth.toStore(call, result);
@@ -115,7 +115,9 @@ final class SetAlgebra {
         }
     }
 
-    /** Looks for each member among the others, or takes away all of theirs where that is less work. */
+    /**
+     * Computes the difference by the cheaper method: probe the other sets for each member, or remove all their members.
+     */
     private static SetValue difference(Call call, List<@Nullable SetValue> sets, boolean stays) {
         EncodingLimits limits = Encodings.limits(call.config());
         SetValue result = new SetValue();
@@ -155,7 +157,10 @@ final class SetAlgebra {
         return result;
     }
 
-    /** The smallest first; none when one of them is missing, and with it every member. */
+    /**
+     * Sorts the sets by ascending size. Returns an empty list if one is missing, because the intersection is then
+     * empty.
+     */
     private static List<SetValue> bySize(List<@Nullable SetValue> sets) {
         List<SetValue> bySize = new ArrayList<>(sets.size());
         for (SetValue set : sets) {
@@ -168,7 +173,7 @@ final class SetAlgebra {
         return bySize;
     }
 
-    /** Every member that all sets have, until the visit says false. */
+    /** Visits the common members until the visitor returns false. */
     private static void intersect(List<SetValue> sets, Predicate<byte[]> visitor) {
         if (sets.isEmpty()) {
             return;

@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 
-/** The commands on sets. */
+/** Dispatches the set commands. */
 public final class SetCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

@@ -20,18 +20,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Commands that choose members by chance. */
+/** {@code SPOP} and {@code SRANDMEMBER}. */
 final class SetRandom {
     private static final byte[] SREM = Bytes.latin1("SREM");
     private static final byte[] DEL = Bytes.latin1("DEL");
     private static final byte[] UNLINK = Bytes.latin1("UNLINK");
-    /** Members that one propagated {@code SREM} names at most. */
+    /** Maximum number of members in one propagated {@code SREM}. */
     private static final int BATCH = 1024;
-    /** Draws that may repeat themselves end here: Redis would take all memory before it gave up. */
+    /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
     private static final long MAX_DRAWS = 1L << 24;
-    /** When more than one in so many members is wanted, they are drawn in one pass over all. */
+    /** If at least 1/3 of the members is requested, they are selected in one pass over the set. */
     private static final int FEW = 3;
-    /** When so many times as many members go as stay, Redis makes a new set of those that stay. */
+    /**
+     * Redis rebuilds the set if this many times more members are popped than remain ({@code SPOP_MOVE_STRATEGY_MUL}).
+     */
     private static final long MUCH = 5;
 
     private SetRandom() {}
@@ -138,7 +140,10 @@ final class SetRandom {
         return reply.done();
     }
 
-    /** Up to {@code count} different members: a few of a large table as they are drawn, else in the set's order. */
+    /**
+     * Returns up to {@code count} distinct members: in random order for a small sample of a hash table, otherwise in
+     * iteration order.
+     */
     private static Collection<byte[]> distinct(Call call, SetValue set, long count) {
         RandomSource random = call.random();
         Growth growth = Growth.toReply(call, null);
@@ -153,7 +158,8 @@ final class SetRandom {
             return drawn.values();
         }
         List<byte[]> chosen = new ArrayList<>();
-        long[] left = {set.size(), Math.min(count, set.size())}; // still to come, still wanted
+        // Members not yet visited, and members still to select.
+        long[] left = {set.size(), Math.min(count, set.size())};
         set.forEachWhile(member -> {
             if (random.nextInt((int) left[0]) < left[1]) {
                 growth.add(member.length);

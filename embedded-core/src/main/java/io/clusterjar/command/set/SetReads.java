@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Commands that look at one set. */
+/** Read-only commands on a single set. */
 final class SetReads {
     private SetReads() {}
 
@@ -42,7 +42,6 @@ final class SetReads {
         return members(call.reply(), call.read(1, SetValue.class));
     }
 
-    /** All members, as a set. */
     static CallOutcome members(Reply reply, @Nullable SetValue set) {
         reply.set(set == null ? 0 : set.size());
         if (set != null) {

@@ -9,7 +9,7 @@ import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.SetValue;
 
-/** Commands that add, remove and move members. */
+/** {@code SADD}, {@code SREM} and {@code SMOVE}. */
 final class SetWrites {
     private SetWrites() {}
 
@@ -60,7 +60,7 @@ final class SetWrites {
     static CallOutcome smove(Call call) {
         Args args = call.args();
         KeyEntry from = call.writeEntry(1);
-        KeyEntry to = call.writeEntry(2); // looked up even if there is nothing to move: it may expire
+        KeyEntry to = call.writeEntry(2); // Looked up even if the source is missing, because the lookup can expire it.
         if (from == null) {
             return call.reply().integer(0);
         }
@@ -89,7 +89,6 @@ final class SetWrites {
         return call.reply().integer(1);
     }
 
-    /** Removes the key at {@code word} when its set has no member left. */
     static void removeIfEmpty(Call call, int word, SetValue set) {
         if (set.size() == 0) {
             call.remove(word);

@@ -1,6 +1,4 @@
-/**
- * The commands on sets: rows, and their handlers over the value types of the store.
- */
+/** Set commands, dispatched by {@link SetCommands}. Must not depend on connections. */
 @NullMarked
 package io.clusterjar.command.set;
 

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code XCLAIM} and {@code XAUTOCLAIM}: a consumer takes over what others were given and did not acknowledge. */
+/** {@code XCLAIM} and {@code XAUTOCLAIM}, which transfer pending entries to another consumer. */
 final class StreamClaims {
     private static final long DEFAULT_COUNT = 100;
-    /** How many pending entries are looked at for each that may be claimed. */
+    /** Pending entries scanned per unit of COUNT. */
     private static final long ATTEMPTS_FACTOR = 10;
 
     private static final long MAX_COUNT = Long.MAX_VALUE / 16;
@@ -46,7 +46,6 @@ final class StreamClaims {
         consumer = StreamConsumers.seen(call, 1, group, call.args().copy(3));
     }
 
-    // ---- XCLAIM
 
     static CallOutcome xclaim(Call call) {
         Args args = call.args();
@@ -56,7 +55,7 @@ final class StreamClaims {
         long minIdleMs = Words.integer(args, 4, "ERR Invalid min-idle-time argument for XCLAIM");
         List<StreamId> ids = ids(args);
         Options options = Options.read(call, 5 + ids.size());
-        call.propagateNothing(); // what is claimed is said entry by entry
+        call.propagateNothing(); // Claims are propagated entry by entry.
         boolean advanced = options.lastId.isAfter(group.lastId());
         if (advanced) {
             group.lastId(options.lastId);
@@ -88,7 +87,7 @@ final class StreamClaims {
         return call.reply().done();
     }
 
-    /** The ids at word 5 and after it, up to the first word that is none. */
+    /** Parses IDs from argument 5 up to the first argument that is not an ID. */
     private static List<StreamId> ids(Args args) {
         List<StreamId> ids = new ArrayList<>();
         for (int word = 5; word < args.count(); word++) {
@@ -101,11 +100,10 @@ final class StreamClaims {
         return ids;
     }
 
-    // ---- XAUTOCLAIM
 
     static CallOutcome xautoclaim(Call call) {
         Args args = call.args();
-        call.readEntry(1); // counts as a look-up even when the words are wrong
+        call.readEntry(1); // Counts as a lookup even if the arguments are invalid.
         long minIdleMs = Words.integer(args, 4, "ERR Invalid min-idle-time argument for XAUTOCLAIM");
         StreamId start = StreamIds.start(args, 5);
         long count = DEFAULT_COUNT;
@@ -165,13 +163,12 @@ final class StreamClaims {
         return reply.done();
     }
 
-    // ---- both
 
     private boolean isIdle(StreamDelivery pending) {
         return minIdleMs == 0 || call.nowMs() - pending.deliveredAtMs() >= minIdleMs;
     }
 
-    /** The entry was deleted: nobody needs to acknowledge it any more. */
+    /** Removes a deleted entry from the pending entries list (PEL). */
     private void forget(StreamId id, byte[] text, StreamDelivery pending) {
         StreamPropagation.delivery(call, key, groupName, group, text, pending);
         call.dirty(1);
@@ -224,7 +221,7 @@ final class StreamClaims {
                 }
             }
             if (options.deliveredAtMs < 0 || options.deliveredAtMs > nowMs) {
-                options.deliveredAtMs = nowMs; // the client's clock may go ahead of ours
+                options.deliveredAtMs = nowMs; // The client's clock can be ahead of the node's.
             }
             return options;
         }

@@ -7,7 +7,7 @@ import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.Help;
 
-/** The commands on streams. */
+/** Dispatches the stream commands. */
 public final class StreamCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

@@ -6,11 +6,11 @@ import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.StreamConsumer;
 import io.clusterjar.store.StreamGroup;
 
-/** Consumers come to be when they are first named. */
+/** Creates consumers on first use. */
 final class StreamConsumers {
     private StreamConsumers() {}
 
-    /** Adds a consumer and says so. */
+    /** Adds a consumer and publishes the keyspace notification. */
     static StreamConsumer create(Call call, byte[] key, StreamGroup group, byte[] name) {
         StreamConsumer consumer = group.addConsumer(name, call.nowMs(), StreamConsumer.NEVER);
         call.dirty(1);
@@ -18,11 +18,11 @@ final class StreamConsumers {
         return consumer;
     }
 
-    /** The consumer of that name, added when it is missing, that asks for entries of the stream at {@code word} now. */
+    /** Returns the named consumer, creating it if necessary, and updates its seen time. */
     static StreamConsumer seen(Call call, int word, StreamGroup group, byte[] name) {
         KeyEntry entry = call.peekEntry(word);
         if (entry != null) {
-            entry.willChange(); // it was looked up to be read, and when it was asked is no change that anybody hears of
+            entry.willChange(); // The key was looked up for reading, and a new seen time is not signalled as a change.
         }
         StreamConsumer known = group.consumer(name);
         StreamConsumer consumer = known == null ? create(call, call.args().copy(word), group, name) : known;

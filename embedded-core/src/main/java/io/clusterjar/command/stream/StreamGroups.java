@@ -114,13 +114,13 @@ final class StreamGroups {
         return group;
     }
 
-    /** A key that is there has no such group. */
+    /** Returns the error for a missing group of an existing key. */
     static CommandError noGroup(Args args, int group, int key) {
         return new CommandError(
                 "NOGROUP No such consumer group '" + args.text(group) + "' for key name '" + args.text(key) + "'");
     }
 
-    /** The group of {@code stream}; the error when either is missing. */
+    /** Returns a group. Throws {@code NOGROUP} if the stream or the group is missing. */
     static StreamGroup group(Args args, @Nullable StreamValue stream, int key, int word) {
         StreamGroup group = stream == null ? null : stream.group(args.copy(word));
         if (group == null) {

@@ -5,7 +5,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StreamId;
 import org.jspecify.annotations.Nullable;
 
-/** Reads ids of stream entries as clients write them. */
+/** Parses stream entry IDs. */
 final class StreamIds {
     private static final int MAX_LENGTH = 127;
 
@@ -15,7 +15,7 @@ final class StreamIds {
         return new CommandError("ERR Invalid stream ID specified as stream command argument");
     }
 
-    /** An id in full or its milliseconds alone; {@code -} and {@code +} are none. */
+    /** Parses {@code ms-seq} or {@code ms}. Rejects {@code -} and {@code +}. */
     static StreamId strict(Args args, int word) {
         StreamId id = strictOrNull(args, word);
         if (id == null) {
@@ -24,12 +24,11 @@ final class StreamIds {
         return id;
     }
 
-    /** An id as {@link #strict} reads it, or null. */
     static @Nullable StreamId strictOrNull(Args args, int word) {
         return isEdge(args, word) ? null : parse(args.buffer(), args.offset(word), args.length(word), 0);
     }
 
-    /** An id; {@code -} is the least and {@code +} the greatest. */
+    /** Parses an ID, accepting {@code -} as the minimum and {@code +} as the maximum. */
     static StreamId loose(Args args, int word, long missingSeq) {
         if (isEdge(args, word)) {
             return args.buffer()[args.offset(word)] == '-' ? StreamId.MIN : StreamId.MAX;
@@ -45,7 +44,7 @@ final class StreamIds {
         return args.is(word, "-") || args.is(word, "+");
     }
 
-    /** Where a range begins: {@code (} leaves the id itself out. */
+    /** Parses the start of a range. A {@code (} prefix makes it exclusive. */
     static StreamId start(Args args, int word) {
         StreamId id = bound(args, word, 0);
         if (!isExclusive(args, word)) {
@@ -57,7 +56,7 @@ final class StreamIds {
         return id.next();
     }
 
-    /** Where a range ends: {@code (} leaves the id itself out. */
+    /** Parses the end of a range. A {@code (} prefix makes it exclusive. */
     static StreamId end(Args args, int word) {
         StreamId id = bound(args, word, -1);
         if (!isExclusive(args, word)) {
@@ -87,7 +86,7 @@ final class StreamIds {
         return id;
     }
 
-    /** Whether the word is milliseconds followed by {@code -*}: the node is to choose the number within them. */
+    /** Returns true for {@code ms-*}, which requests an automatic sequence number. */
     static boolean leavesSeqOpen(Args args, int word) {
         int end = args.offset(word) + args.length(word);
         return args.length(word) > 2
@@ -95,7 +94,7 @@ final class StreamIds {
                 && dash(args.buffer(), args.offset(word), args.length(word)) == end - 2;
     }
 
-    /** The milliseconds of a word that {@link #leavesSeqOpen}, with 0 as the number. */
+    /** Parses {@code ms-*} as an ID with sequence number 0. */
     static StreamId withOpenSeq(Args args, int word) {
         StreamId id = parse(args.buffer(), args.offset(word), args.length(word) - 2, 0);
         if (id == null || args.length(word) > MAX_LENGTH) {
@@ -125,7 +124,7 @@ final class StreamIds {
         return Unsigned.is(bytes, dash + 1, end) ? new StreamId(ms, Unsigned.value(bytes, dash + 1, end)) : null;
     }
 
-    /** Numbers of 64 bits without sign as C's {@code strtoull} takes them: blanks and a sign may lead, zeros too. */
+    /** Parses unsigned 64-bit integers like {@code strtoull}, which accepts leading whitespace, a sign and zeros. */
     private static final class Unsigned {
         private static final int MAX_SAFE_DIGITS = 18;
 
@@ -151,7 +150,7 @@ final class StreamIds {
             return new java.math.BigInteger(digits).bitLength() <= Long.SIZE;
         }
 
-        /** A negative number in its canonical form is known to be negative; in any other it wraps around. */
+        /** Returns true for canonical digits. A canonical negative number is rejected; any other wraps around. */
         private static boolean isCanonical(byte[] bytes, int from, int to) {
             return from < to && bytes[from] >= '1' && bytes[from] <= '9';
         }

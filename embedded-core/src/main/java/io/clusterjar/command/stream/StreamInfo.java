@@ -67,7 +67,6 @@ final class StreamInfo {
         return reply.done();
     }
 
-    /** How far a group has come. */
     private static void progress(Reply reply, StreamValue stream, StreamGroup group) {
         field(reply, "last-delivered-id", group.lastId());
         known(reply, "entries-read", group.entriesRead(), group.entriesRead() != StreamGroup.UNKNOWN);

@@ -77,7 +77,7 @@ final class StreamPending {
         return StreamGroups.group(call.args(), call.read(1, StreamValue.class), 1, 2);
     }
 
-    /** How many are pending, from which id to which, and how many each consumer has. */
+    /** Replies with the pending count, the lowest and highest ID, and the count per consumer. */
     private static CallOutcome summary(Reply reply, StreamGroup group) {
         reply.array(4);
         reply.integer(group.pending().size());

@@ -5,7 +5,7 @@ import io.clusterjar.command.Call;
 import io.clusterjar.store.StreamDelivery;
 import io.clusterjar.store.StreamGroup;
 
-/** What replicas hear of changes to a group, in words that have the same result however often they are said. */
+/** Propagates consumer group changes as idempotent commands. */
 final class StreamPropagation {
     private static final byte[] XCLAIM = Bytes.latin1("XCLAIM");
     private static final byte[] XGROUP = Bytes.latin1("XGROUP");
@@ -21,7 +21,7 @@ final class StreamPropagation {
 
     private StreamPropagation() {}
 
-    /** Says whose an entry is now, since when and after how many deliveries. */
+    /** Propagates a pending entry's owner, delivery time and delivery count. */
     static void delivery(Call call, byte[] key, byte[] name, StreamGroup group, byte[] id, StreamDelivery delivery) {
         call.propagateAlso(
                 XCLAIM,
@@ -40,13 +40,12 @@ final class StreamPropagation {
                 group.lastId().text());
     }
 
-    /** Says how far the group has read. */
+    /** Propagates the group's last delivered ID and read counter. */
     static void position(Call call, byte[] key, byte[] name, StreamGroup group) {
         call.propagateAlso(
                 XGROUP, SETID, key, name, group.lastId().text(), ENTRIESREAD, Bytes.decimal(group.entriesRead()));
     }
 
-    /** Says that the group has a new consumer. */
     static void consumer(Call call, byte[] key, byte[] name, byte[] consumer) {
         call.propagateAlso(XGROUP, CREATECONSUMER, key, name, consumer);
     }

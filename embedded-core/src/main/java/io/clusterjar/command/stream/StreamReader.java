@@ -18,9 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code XREAD} and {@code XREADGROUP}: what comes after an id, from several streams, now or when there is something.
- * In a group, {@code >} gives what nobody of the group was given yet; any other id gives what the consumer did not
- * acknowledge.
+ * {@code XREAD} and {@code XREADGROUP}. In a group, {@code >} reads entries that were never delivered, and any other ID
+ * reads the consumer's pending entries.
  */
 final class StreamReader {
     private final Call call;
@@ -46,13 +45,12 @@ final class StreamReader {
 
     static CallOutcome read(Call call, boolean grouped) {
         StreamReader reader = new StreamReader(call, grouped);
-        call.propagateNothing(); // what is delivered is said entry by entry
+        call.propagateNothing(); // Deliveries are propagated entry by entry.
         reader.readOptions();
         reader.readIds();
         return reader.serve();
     }
 
-    // ---- the words
 
     private void readOptions() {
         for (int word = 1; word < args.count() && firstKey == 0; word++) {
@@ -143,7 +141,6 @@ final class StreamReader {
         return StreamIds.strict(args, word);
     }
 
-    // ---- the reply
 
     private CallOutcome serve() {
         int start = reply.out().length();
@@ -168,7 +165,7 @@ final class StreamReader {
                 : call.waitForKeys(again(), firstKey, firstKey + keys - 1, ValueType.STREAM, timeoutMs, grouped);
     }
 
-    /** The call that is made when there may be something: {@code $} stands for what was last when the wait began. */
+    /** Returns the command to retry after blocking, with {@code $} replaced by the last ID at the time of blocking. */
     private Args again() {
         byte[][] words = args.toArray();
         for (int i = 0; i < keys; i++) {
@@ -221,7 +218,7 @@ final class StreamReader {
         return StreamConsumers.seen(call, word, group, consumerName);
     }
 
-    /** Gives the consumer what comes after the last entry that anybody of the group was given. */
+    /** Delivers the entries after the group's last delivered ID. */
     private void deliver(byte[] key, StreamValue stream, StreamGroup group, StreamConsumer consumer) {
         byte[] name = groupName;
         assert name != null;
@@ -244,7 +241,7 @@ final class StreamReader {
         reply.out().arrayBefore(start, found);
     }
 
-    /** The entry may be pending already, when the group was set back. */
+    /** Records a delivery. The entry can already be pending if the group's ID was moved back. */
     private StreamDelivery delivered(StreamGroup group, StreamConsumer consumer, StreamId id) {
         consumer.active(call.nowMs());
         StreamDelivery pending = group.pending().get(id);
@@ -256,7 +253,7 @@ final class StreamReader {
         return pending;
     }
 
-    /** What the consumer was given and did not acknowledge; entries that are deleted show their id alone. */
+    /** Replies with the consumer's pending entries. A deleted entry has its ID and a null body. */
     private void history(StreamValue stream, StreamConsumer consumer, StreamId from) {
         int start = reply.out().length();
         long found = 0;

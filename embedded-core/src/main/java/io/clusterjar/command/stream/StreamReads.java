@@ -8,7 +8,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StreamId;
 import io.clusterjar.store.StreamValue;
 
-/** Commands that look at entries. */
+/** {@code XLEN}, {@code XRANGE} and {@code XREVRANGE}. */
 final class StreamReads {
     private StreamReads() {}
 

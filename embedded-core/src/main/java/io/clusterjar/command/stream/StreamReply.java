@@ -6,16 +6,15 @@ import io.clusterjar.store.StreamCursor;
 import io.clusterjar.store.StreamId;
 import io.clusterjar.store.StreamValue;
 
-/** How ids and entries are shown. */
+/** Writes stream IDs and entries to a reply. */
 final class StreamReply {
     private StreamReply() {}
 
-    /** An id as a bulk string. */
     static void id(Reply reply, StreamId id) {
         reply.bulk(id.text());
     }
 
-    /** The entry that {@code cursor} stands at: its id, then its fields and values in one array. */
+    /** Writes the cursor's current entry: its ID, then an array of fields and values. */
     static void entry(Reply reply, StreamCursor cursor) {
         reply.array(2);
         id(reply, cursor.id());
@@ -34,11 +33,7 @@ final class StreamReply {
         }
     }
 
-    /**
-     * All entries that {@code cursor} finds, in an array.
-     *
-     * @param count how many at most; 0 for no limit
-     */
+    /** Writes an array of at most {@code count} entries, or all if it is 0. */
     static void entries(Reply reply, StreamCursor cursor, long count) {
         int start = reply.out().length();
         long found = 0;
@@ -49,7 +44,7 @@ final class StreamReply {
         reply.out().arrayBefore(start, found);
     }
 
-    /** The entry of that id; whether it is there, else nothing is written. */
+    /** Writes the entry with the given ID. Returns false and writes nothing if it does not exist. */
     static boolean entry(Reply reply, StreamValue stream, StreamId id) {
         StreamCursor cursor = stream.cursor(id, id, false);
         if (!cursor.next()) {

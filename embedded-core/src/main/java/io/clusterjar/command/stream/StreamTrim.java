@@ -10,24 +10,24 @@ import io.clusterjar.store.StreamId;
 import io.clusterjar.store.StreamValue;
 import org.jspecify.annotations.Nullable;
 
-/** The options of {@code XADD} and {@code XTRIM}: which entries go, and for XADD the id that follows them. */
+/** The options of {@code XADD} and {@code XTRIM}: the trimming strategy and, for {@code XADD}, the entry ID. */
 final class StreamTrim {
     private static final byte[] EXACTLY = {'='};
-    /** How many nodes approximate trimming removes at most, so that no command takes long. */
+    /** Default limit on the nodes that approximate trimming removes, which bounds a command's latency. */
     private static final long MAX_NODES = 100;
 
     private static final long LIMIT_WITHOUT_NODE_SIZE = 10_000;
     private static final long MAX_LIMIT = 1_000_000;
 
-    /** The word of the id, of XADD only. */
+    /** Argument index of the ID ({@code XADD} only). */
     int idWord;
 
     boolean noMakeStream;
-    /** Null when the node is to choose the whole id. */
+    /** Null for {@code *}. */
     @Nullable
     StreamId id;
 
-    /** Whether the node is to choose the number within the id's milliseconds. */
+    /** True for {@code ms-*}. */
     boolean openSeq;
 
     private long maxLength = -1;
@@ -37,7 +37,6 @@ final class StreamTrim {
     private boolean limitGiven;
     private int valueWord;
 
-    /** Reads the options from word 2 on. */
     static StreamTrim read(Call call, boolean adding) {
         StreamTrim trim = new StreamTrim();
         trim.readOptions(call.args(), adding);
@@ -78,7 +77,7 @@ final class StreamTrim {
         idWord = word;
     }
 
-    /** {@code MAXLEN | MINID [= | ~] threshold}; returns the word of the threshold. */
+    /** Parses {@code MAXLEN | MINID [= | ~] threshold} and returns the index of the threshold. */
     private int readStrategy(Args args, int word) {
         if (trims()) {
             throw new CommandError("ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
@@ -100,7 +99,7 @@ final class StreamTrim {
 
     private void settleLimit(Call call) {
         if (call.obeysMaster()) {
-            limit = 0; // the words are those of a trimming that was done
+            limit = 0; // The master has already resolved the limit.
         } else if (limitGiven && !approximate) {
             throw new CommandError("ERR syntax error, LIMIT cannot be used without the special ~ option");
         } else if (!limitGiven && approximate) {
@@ -109,12 +108,11 @@ final class StreamTrim {
         }
     }
 
-    /** Whether anything is to go. */
     boolean trims() {
         return maxLength >= 0 || minId != null;
     }
 
-    /** Trims {@code stream}; returns how many entries went. */
+    /** Trims the stream and returns the number of removed entries. */
     long trim(StreamValue stream) {
         StreamId least = minId;
         if (least != null) {
@@ -123,12 +121,11 @@ final class StreamTrim {
         return maxLength < 0 ? 0 : stream.trimToLength(maxLength, approximate, limit);
     }
 
-    /** Whether the words do not say exactly what went, so that they are propagated in other form. */
     boolean isApproximate() {
         return approximate;
     }
 
-    /** Makes {@code words} say exactly what went from {@code stream}, so that the same goes elsewhere. */
+    /** Rewrites approximate trimming as exact trimming, so that replicas and the AOF remove the same entries. */
     void rewrite(byte[][] words, StreamValue stream) {
         words[valueWord - 1] = EXACTLY;
         words[valueWord] = minId != null ? stream.firstKeptId().text() : Bytes.decimal(stream.length());

@@ -11,7 +11,7 @@ import io.clusterjar.store.StreamId;
 import io.clusterjar.store.StreamValue;
 import org.jspecify.annotations.Nullable;
 
-/** Commands that add and remove entries. */
+/** {@code XADD}, {@code XTRIM}, {@code XDEL} and {@code XSETID}. */
 final class StreamWrites {
     private StreamWrites() {}
 
@@ -59,7 +59,6 @@ final class StreamWrites {
         return call.reply().bulk(text);
     }
 
-    /** The id of the entry that is to be added after {@code last}. */
     private static StreamId nextId(Call call, StreamId last, @Nullable StreamId wanted, boolean openSeq) {
         if (last.equals(StreamId.MAX)) {
             throw new CommandError("ERR The stream has exhausted the last possible ID, unable to add more items");

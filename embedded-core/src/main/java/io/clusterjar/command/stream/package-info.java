@@ -1,6 +1,4 @@
-/**
- * The commands on streams and their consumer groups: rows, and their handlers over the value types of the store.
- */
+/** Stream and consumer group commands, dispatched by {@link StreamCommands}. Must not depend on connections. */
 @NullMarked
 package io.clusterjar.command.stream;
 

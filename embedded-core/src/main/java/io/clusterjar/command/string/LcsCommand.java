@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code LCS}: the longest common subsequence of two strings.
  *
- * <p>The table of lengths is filled forwards, then walked backwards: each step that lengthens the subsequence is a
- * common byte; neighbouring common bytes are a range. Redis' own walk decides which of several equal answers is given.
+ * <p>Fills the dynamic programming table, then backtracks to collect the common bytes and their ranges. Ties are broken
+ * as in Redis.
  */
 final class LcsCommand {
     private static final String NOT_STRINGS = "ERR The specified keys must contain string values";
@@ -109,7 +109,7 @@ final class LcsCommand {
         int j = b.length;
         int left = length(i, j);
         common = new byte[left];
-        int aStart = a.length; // a.length: no range is open
+        int aStart = a.length; // a.length means that no range is open.
         int aEnd = 0;
         int bStart = 0;
         int bEnd = 0;

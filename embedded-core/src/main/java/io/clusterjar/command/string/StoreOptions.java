@@ -7,8 +7,8 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.KeyEntry;
 
 /**
- * The words after the value of {@code SET} and after the key of {@code GETEX}. The time itself is read when it is asked
- * for, since the two commands find fault with it at different moments.
+ * The options of {@code SET} and {@code GETEX}. The expiry time is parsed separately, because the two commands validate
+ * it at different points.
  */
 final class StoreOptions {
     private enum Form {
@@ -22,7 +22,6 @@ final class StoreOptions {
         }
     }
 
-    /** The ways to say how long. */
     private enum Time {
         NONE,
         EX,
@@ -47,7 +46,7 @@ final class StoreOptions {
         this.form = form;
     }
 
-    /** Reads the options of {@code SET}, its time included. */
+    /** Parses the options of {@code SET}, including the expiry time. */
     static StoreOptions ofSet(Call call) {
         if (call.args().count() == 3) {
             return PLAIN_SET;
@@ -58,7 +57,7 @@ final class StoreOptions {
         return options;
     }
 
-    /** Reads the options of {@code GETEX}; its time is read by {@link #readTime} when the key was found. */
+    /** Parses the options of {@code GETEX}. Call {@link #readTime} once the key is found. */
     static StoreOptions ofGetEx(Call call) {
         StoreOptions options = new StoreOptions(Form.GETEX);
         options.read(call.args(), 2);
@@ -99,9 +98,7 @@ final class StoreOptions {
         timeWord = word + 1;
     }
 
-    /**
-     * When the key shall expire, {@link KeyEntry#NEVER} when nothing is said; the client's mistake if that is no time.
-     */
+    /** Parses the expiry time. Returns {@link KeyEntry#NEVER} if there is none. */
     long readTime(Call call) {
         if (time == Time.NONE) {
             return KeyEntry.NEVER;
@@ -111,7 +108,7 @@ final class StoreOptions {
         return expireAtMs(call, timeWord, unitMs, baseMs, form.command);
     }
 
-    /** The time at {@code word}: a number of units after {@code baseMs}, greater than 0. */
+    /** Parses a positive number of units after {@code baseMs} as an absolute time. */
     static long expireAtMs(Call call, int word, long unitMs, long baseMs, String command) {
         long value = Words.integer(call.args(), word);
         if (value <= 0 || value > (Long.MAX_VALUE - baseMs) / unitMs) {
@@ -144,20 +141,17 @@ final class StoreOptions {
         return time != Time.NONE;
     }
 
-    /** Whether the time was said as a date and not as a while. */
+    /** Returns true for EXAT and PXAT. */
     boolean absolute() {
         return time == Time.EXAT || time == Time.PXAT;
     }
 
-    /**
-     * Whether the time was said as the date in milliseconds that replicas are told, so that the words can stay as they
-     * are.
-     */
+    /** Returns true for PXAT, which is propagated without rewriting. */
     boolean atMillisecond() {
         return time == Time.PXAT;
     }
 
-    /** When the key shall expire, as {@link #ofSet} read it. */
+    /** Returns the expiry time that {@link #ofSet} parsed. */
     long expireAtMs() {
         return expireAtMs;
     }

@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 
-/** The commands on strings. */
+/** Dispatches the string commands. */
 public final class StringCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

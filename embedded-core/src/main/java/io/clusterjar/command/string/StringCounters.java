@@ -13,7 +13,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that count: strings read as numbers, changed and stored again. */
+/** The {@code INCR} and {@code DECR} family. */
 final class StringCounters {
     private StringCounters() {}
 
@@ -74,7 +74,10 @@ final class StringCounters {
         return call.reply().bulk(text);
     }
 
-    /** What it shows, unless that is too long for a number: then it may take much more than the string itself. */
+    /**
+     * Returns the bytes of a value. Checks the length first, because a sparse string could need much more memory as an
+     * array.
+     */
     private static byte[] text(StringValue value) {
         if (value.lengthBytes() > LongDouble.MAX_LENGTH) {
             throw NotANumber.INSTANCE;

@@ -10,7 +10,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that change a part of a string where it is. */
+/** {@code APPEND} and {@code SETRANGE}, which modify a string in place. */
 final class StringEdits {
     private StringEdits() {}
 

@@ -9,11 +9,10 @@ import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.StringValue;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that only read strings. */
+/** Read-only string commands. */
 final class StringReads {
     private StringReads() {}
 
-    /** A string as the reply, null when there is none. */
     static CallOutcome bulk(Reply reply, @Nullable StringValue value) {
         if (value == null) {
             return reply.nullBulk();

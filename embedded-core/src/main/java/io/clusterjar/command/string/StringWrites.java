@@ -12,18 +12,17 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.store.StringValue;
 
-/** The commands that store whole strings, and those that read one and change whether and how long it lives. */
+/** The {@code SET} family, {@code GETDEL} and {@code GETEX}. */
 final class StringWrites {
     private StringWrites() {}
 
-    // ---- SET and its older forms
 
     static CallOutcome set(Call call) {
         StoreOptions options = StoreOptions.ofSet(call);
         StringValue old = null;
         if (options.get()) {
             old = call.read(1, StringValue.class);
-            StringReads.bulk(call.reply(), old); // before the new value: it may be the same buffer
+            StringReads.bulk(call.reply(), old); // Reply first: the new value can reuse the buffer.
         }
         if (options.nx() || options.xx()) {
             boolean found = call.writeEntry(1) != null;
@@ -50,7 +49,7 @@ final class StringWrites {
         return call.reply().integer(1);
     }
 
-    /** {@code SETEX} and {@code PSETEX}. */
+    /** Implements {@code SETEX} and {@code PSETEX}. */
     static CallOutcome setEx(Call call, long unitMs) {
         String name = unitMs == 1 ? "psetex" : "setex";
         long expireAtMs = StoreOptions.expireAtMs(call, 2, unitMs, call.nowMs(), name);
@@ -66,7 +65,7 @@ final class StringWrites {
         return call.reply().done();
     }
 
-    /** Stores the word under the key at word 1, and says so. */
+    /** Stores an argument under the key at argument 1 and signals the change. */
     private static void store(Call call, int word, long expireAtMs, boolean keepTtl) {
         Args args = call.args();
         StringValue value = StringValue.of(args.buffer(), args.offset(word), args.length(word));
@@ -95,7 +94,6 @@ final class StringWrites {
         return java.util.Arrays.copyOf(words, count);
     }
 
-    // ---- several at once
 
     static CallOutcome mset(Call call) {
         checkPairs(call, "mset");
@@ -128,14 +126,13 @@ final class StringWrites {
         }
     }
 
-    // ---- reading and ending
 
     static CallOutcome getDel(Call call) {
         StringValue value = call.read(1, StringValue.class);
         StringReads.bulk(call.reply(), value);
         if (value != null && call.remove(1)) {
             call.changed(1, KeyEvent.GENERIC, "del");
-            call.propagateAs(latin1("DEL"), call.args().copy(1)); // never lazily: a string is freed at once
+            call.propagateAs(latin1("DEL"), call.args().copy(1)); // Never UNLINK: strings are freed synchronously.
         }
         return call.reply().done();
     }

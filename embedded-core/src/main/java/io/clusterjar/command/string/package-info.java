@@ -1,4 +1,4 @@
-/** Commands on strings. Knows the call and the store, and nothing of connections. */
+/** String commands, dispatched by {@link StringCommands}. Must not depend on connections. */
 @NullMarked
 package io.clusterjar.command.string;
 

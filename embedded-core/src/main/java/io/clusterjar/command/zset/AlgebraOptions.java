@@ -13,10 +13,9 @@ import java.util.List;
 
 /**
  * {@code numkeys key [key ...] [WEIGHTS weight ...] [AGGREGATE SUM | MIN | MAX] [WITHSCORES]}, or {@code LIMIT limit}
- * where only the size is asked for. Sets of any kind take part, a plain member counting 1.
+ * for {@code ZINTERCARD}. Plain sets are accepted, with a score of 1 for every member.
  */
 final class AlgebraOptions {
-    /** How the scores of a member that several sets have become one. */
     enum Aggregate {
         SUM,
         MIN,
@@ -42,7 +41,7 @@ final class AlgebraOptions {
         this.onlySize = onlySize;
     }
 
-    /** Reads keys and options; {@code name} is the command's, for its errors. */
+    /** Parses the keys and options. {@code name} is the command name for error replies. */
     static AlgebraOptions read(
             Call call, String name, int numkeysWord, SetOperation operation, boolean stores, boolean onlySize) {
         AlgebraOptions options = new AlgebraOptions(call.args(), numkeysWord, operation, stores, onlySize);
@@ -108,11 +107,11 @@ final class AlgebraOptions {
         throw CommandError.syntax();
     }
 
-    /** Two scores of one member as one; infinities that cancel each other are 0. */
+    /** Combines two scores. The sum of opposite infinities is 0. */
     double aggregate(double a, double b) {
         return switch (aggregate) {
             case SUM -> notNaN(a + b);
-            case MIN -> b < a ? b : a; // as in C: NaN, which infinity times 0 is, leaves what was
+            case MIN -> b < a ? b : a; // As in C, a NaN (infinity times 0) keeps the previous score.
             case MAX -> b > a ? b : a;
         };
     }
@@ -121,7 +120,7 @@ final class AlgebraOptions {
         return Double.isNaN(value) ? 0 : value;
     }
 
-    /** One of the sets. */
+    /** An input set or sorted set with its weight. */
     static final class Source {
         private final SortedSetValue sorted;
         private final SetValue plain;
@@ -155,13 +154,13 @@ final class AlgebraOptions {
             return weight;
         }
 
-        /** The score of a member without its weight; NaN when it is none. */
+        /** Returns a member's unweighted score, or NaN if it is missing. */
         double score(byte[] member) {
             double score = sorted.score(member, 0, member.length);
             return Double.isNaN(score) && plain.contains(member, 0, member.length) ? 1 : score;
         }
 
-        /** Every member with its weighted score, until the visit says false. */
+        /** Visits the members with their weighted scores until the visitor returns false. */
         void forEach(SortedSetValue.Visitor visitor) {
             sorted.forRange(0, sorted.size(), false, (member, score) -> visitor.visit(member, notNaN(weight * score)));
             plain.forEachWhile(member -> visitor.visit(member, weight));

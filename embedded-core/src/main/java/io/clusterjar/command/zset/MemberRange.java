@@ -8,15 +8,15 @@ import io.clusterjar.command.Words;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.SortedSetValue;
 
-/** A range as two words of a request give it; in a sorted set it is a range of ranks. */
+/** A range of a sorted set by rank, score or member, which resolves to a range of ranks. */
 interface MemberRange {
-    /** How many members are below the range. */
+    /** Returns the rank of the first member in the range. */
     int first(SortedSetValue set);
 
-    /** How many members are below the end of the range; may be less than {@link #first}. */
+    /** Returns the rank after the last member in the range. Can be less than {@link #first}. */
     int end(SortedSetValue set);
 
-    /** Reads the range whose lower end is at word {@code min} and whose upper end at word {@code max}. */
+    /** Parses a range from the arguments at {@code min} and {@code max}. */
     static MemberRange read(Args args, int min, int max, RangeKind kind) {
         return switch (kind) {
             case RANK -> new Ranks(Words.integer(args, min), Words.integer(args, max), false);
@@ -25,7 +25,7 @@ interface MemberRange {
         };
     }
 
-    /** Places in the order, negative ones counted from the end; {@code reverse}: in the order seen from its end. */
+    /** A range of ranks. Negative ranks count from the end, and {@code reverse} selects descending order. */
     record Ranks(long start, long stop, boolean reverse) implements MemberRange {
         @Override
         public int first(SortedSetValue set) {
@@ -48,7 +48,7 @@ interface MemberRange {
         }
     }
 
-    /** Scores between two ends, each of which is open or not. */
+    /** A score range. An open bound is exclusive. */
     record Scores(double min, boolean minOpen, double max, boolean maxOpen) implements MemberRange {
         static Scores read(Args args, int minWord, int maxWord) {
             boolean minOpen = isOpen(args, minWord);
@@ -60,7 +60,7 @@ interface MemberRange {
             return args.length(word) > 0 && args.buffer()[args.offset(word)] == '(';
         }
 
-        /** As C's {@code strtod} reads it: nothing at all is zero, and what is too large is infinite. */
+        /** Parses like {@code strtod}: an empty string is 0, and an overflow is infinite. */
         private static double score(Args args, int word, boolean open) {
             int skip = open ? 1 : 0;
             int length = args.length(word) - skip;
@@ -89,7 +89,7 @@ interface MemberRange {
         }
     }
 
-    /** Members between two ends, each of which is open or not, or without end. */
+    /** A lexicographical range. */
     record Names(Bound min, Bound max) implements MemberRange {
         static Names read(Args args, int minWord, int maxWord) {
             return new Names(Bound.read(args, minWord), Bound.read(args, maxWord));
@@ -106,7 +106,7 @@ interface MemberRange {
         }
     }
 
-    /** An end of a range of members: {@code -}, {@code +}, {@code [member} or {@code (member}. */
+    /** A lexicographical bound: {@code -}, {@code +}, {@code [member} or {@code (member}. */
     record Bound(int infinity, byte[] member, boolean open) {
         static Bound read(Args args, int word) {
             int length = args.length(word);

@@ -1,11 +1,8 @@
 package io.clusterjar.command.zset;
 
-/** By what a range of members is given. */
+/** The ordering that a range refers to. {@code LEX} assumes that all scores are equal. */
 enum RangeKind {
-    /** By places in the order, the first being 0, the last -1. */
     RANK,
-    /** By scores, each end open or closed. */
     SCORE,
-    /** By members, each end open or closed, all scores being equal. */
     LEX
 }

@@ -3,7 +3,7 @@ package io.clusterjar.command.zset;
 import io.clusterjar.command.Reply;
 import io.clusterjar.store.SortedSetValue;
 
-/** Replies members, with their scores if asked for: flat in RESP2, in pairs in RESP3. */
+/** Writes members with optional scores: a flat array in RESP2, pairs in RESP3. */
 final class ScoredReply implements SortedSetValue.Visitor {
     private final Reply reply;
     private final boolean withScores;
@@ -15,7 +15,6 @@ final class ScoredReply implements SortedSetValue.Visitor {
         inPairs = withScores && reply.out().version() > 2;
     }
 
-    /** The head: {@code count} members follow. */
     void head(long count) {
         reply.array(withScores && !inPairs ? 2 * count : count);
     }

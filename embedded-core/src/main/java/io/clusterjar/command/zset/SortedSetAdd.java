@@ -113,7 +113,7 @@ final class SortedSetAdd {
         return Double.isNaN(last) ? call.reply().nullBulk() : call.reply().dbl(last);
     }
 
-    /** The member's score afterwards, NaN when an option forbade the change. */
+    /** Adds or updates a member. Returns its new score, or NaN if an option prevented the change. */
     private double addOne(SortedSetValue set, int word, double given, EncodingLimits limits) {
         byte[] buffer = args.buffer();
         int offset = args.offset(word);

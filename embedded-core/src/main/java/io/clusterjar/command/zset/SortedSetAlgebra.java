@@ -10,7 +10,7 @@ import io.clusterjar.store.SortedSetValue;
 import java.util.List;
 import java.util.Locale;
 
-/** Union, intersection and difference of sorted sets, replied or stored. */
+/** Union, intersection and difference of sorted sets. */
 final class SortedSetAlgebra {
     private SortedSetAlgebra() {}
 
@@ -47,7 +47,7 @@ final class SortedSetAlgebra {
         EncodingLimits limits = Encodings.limits(call.config());
         SortedSetValue result = new SortedSetValue();
         Growth growth = stays ? Growth.toStore(call, result) : Growth.toReply(call, result);
-        result.expand(); // a listpack would lose the sign of -0, which replies show
+        result.expand(); // A listpack would lose the sign of -0, which is visible in replies.
         SortedSetValue.Visitor collect = (member, score) -> {
             result.put(member, 0, member.length, score, limits);
             growth.add(member.length);

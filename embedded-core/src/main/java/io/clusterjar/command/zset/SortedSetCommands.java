@@ -5,7 +5,7 @@ import io.clusterjar.command.CallOutcome;
 import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 
-/** The commands on sorted sets. */
+/** Dispatches the sorted set commands. */
 public final class SortedSetCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {

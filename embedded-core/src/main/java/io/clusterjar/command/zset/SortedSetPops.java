@@ -12,7 +12,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.store.SortedSetValue;
 import io.clusterjar.store.ValueType;
 
-/** Commands that take the lowest or highest members of a sorted set, or of the first one that has some. */
+/** {@code ZPOPMIN}, {@code ZPOPMAX}, {@code ZMPOP} and their blocking variants. */
 final class SortedSetPops {
     private static final byte[] ZPOPMIN = Bytes.latin1("ZPOPMIN");
     private static final byte[] ZPOPMAX = Bytes.latin1("ZPOPMAX");

@@ -13,9 +13,9 @@ import java.util.Set;
 
 /** {@code ZRANDMEMBER key [count [WITHSCORES]]}. */
 final class SortedSetRandom {
-    /** Draws that may repeat themselves end here: Redis would take all memory before it gave up. */
+    /** Limit for a negative count. Redis has no such limit and would exhaust its memory. */
     private static final long MAX_DRAWS = 1L << 24;
-    /** When more than one in so many members is wanted, they are drawn in one pass over all. */
+    /** If at least 1/3 of the members is requested, they are selected in one pass over the set. */
     private static final int FEW = 3;
 
     private SortedSetRandom() {}
@@ -69,7 +69,7 @@ final class SortedSetRandom {
         }
     }
 
-    /** {@code count} different members: a few as they are drawn, else in their order. */
+    /** Writes {@code count} distinct members: in random order for a small sample, otherwise in rank order. */
     private static void distinct(Call call, SortedSetValue set, long count, ScoredReply reply) {
         RandomSource random = call.random();
         reply.head(count);
@@ -84,7 +84,7 @@ final class SortedSetRandom {
             ranks.forEach(rank -> set.forRange(rank, 1, false, reply));
             return;
         }
-        long[] left = {set.size(), count}; // still to come, still wanted
+        long[] left = {set.size(), count}; // Members not yet visited, and members still to select.
         set.forRange(0, set.size(), false, (member, score) -> {
             if (random.nextInt((int) left[0]) < left[1]) {
                 reply.visit(member, score);

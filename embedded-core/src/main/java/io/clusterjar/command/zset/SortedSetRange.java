@@ -12,10 +12,7 @@ import io.clusterjar.store.EncodingLimits;
 import io.clusterjar.store.SortedSetValue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code ZRANGE}, {@code ZRANGESTORE} and their older relatives: a range by rank, score or member, forwards or
- * backwards, part of it by {@code LIMIT}.
- */
+/** {@code ZRANGE}, {@code ZRANGESTORE} and the legacy range commands. */
 final class SortedSetRange {
     private final Args args;
     private final int keyWord;
@@ -37,7 +34,7 @@ final class SortedSetRange {
         range = readRange();
     }
 
-    /** {@code kind} and {@code reverse} are null where options say them. */
+    /** Replies with a range. {@code kind} and {@code reverse} are null if the options determine them. */
     static CallOutcome reply(Call call, @Nullable RangeKind kind, @Nullable Boolean reverse) {
         return new SortedSetRange(call.args(), 1, false, kind, reverse).reply(call);
     }
@@ -143,7 +140,7 @@ final class SortedSetRange {
         return storeAt(call, result, "zrangestore");
     }
 
-    /** Puts a result in the place of the key at word 1, which an empty result removes; replies its size. */
+    /** Stores the result at argument 1, or deletes that key if it is empty. Replies with the size. */
     static CallOutcome storeAt(Call call, SortedSetValue result, String event) {
         if (result.size() > 0) {
             call.put(1, result, false);

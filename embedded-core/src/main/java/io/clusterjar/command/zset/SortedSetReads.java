@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Commands that ask for counts, scores and ranks. */
+/** Read-only commands for counts, scores and ranks, and {@code ZSCAN}. */
 final class SortedSetReads {
     private SortedSetReads() {}
 

@@ -6,7 +6,7 @@ import io.clusterjar.command.KeyEvent;
 import io.clusterjar.protocol.Args;
 import io.clusterjar.store.SortedSetValue;
 
-/** Commands that remove members. */
+/** {@code ZREM} and the {@code ZREMRANGEBY*} commands. */
 final class SortedSetRemove {
     private SortedSetRemove() {}
 
@@ -48,7 +48,6 @@ final class SortedSetRemove {
         return call.reply().integer(count);
     }
 
-    /** Removes the key at {@code word} when its sorted set has no member left. */
     static void removeIfEmpty(Call call, int word, SortedSetValue set) {
         if (set.size() == 0) {
             call.remove(word);

@@ -1,6 +1,4 @@
-/**
- * The commands on sorted sets: rows, and their handlers over the value types of the store.
- */
+/** Sorted set commands, dispatched by {@link SortedSetCommands}. Must not depend on connections. */
 @NullMarked
 package io.clusterjar.command.zset;
 

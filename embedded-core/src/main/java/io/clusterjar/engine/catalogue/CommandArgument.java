@@ -6,10 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An argument of a command as {@code COMMAND DOCS} shows it. As text it is a letter for its type, a colon, its name,
- * then parts after commas: {@code $} what to show instead of its name, {@code @} the index of its key specification,
- * {@code =} its token, {@code +} since when, {@code -} deprecated since when, {@code !} flags ({@code ?} optional,
- * {@code *} multiple, {@code %} multiple with its token); the arguments within stand in parentheses, blanks between.
+ * An argument as reported by {@code COMMAND DOCS}.
+ *
+ * <p>The text form is a type letter, a colon and the name, followed by comma-separated attributes. Nested arguments
+ * follow in parentheses, separated by spaces.
+ *
+ * <pre>
+ *   $  display text              +  since version
+ *   &#64;  key specification index   -  deprecated since version
+ *   =  token                     !  flags: ? optional, * multiple, % multiple_token
+ * </pre>
  */
 final class CommandArgument {
     private final String type;
@@ -28,7 +34,6 @@ final class CommandArgument {
         shown = name;
     }
 
-    /** The arguments that {@code text} shows. */
     static List<CommandArgument> parse(String text) {
         return new Parser(text).list();
     }

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** {@code COMMAND}: what the command table holds. */
+/** Implements {@code COMMAND} and its subcommands. */
 public final class CommandCommands implements CommandGroup {
     private final CommandFacts facts = new CommandFacts();
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what {@code COMMAND INFO} and {@code COMMAND DOCS} say about one command. */
+/** Writes the {@code COMMAND INFO} and {@code COMMAND DOCS} entries of a command. */
 public final class CommandDescription {
     private static final int[] FLAGS = {
         CommandFlag.WRITE,
@@ -57,7 +57,7 @@ public final class CommandDescription {
         "no_mandatory_keys",
         "movablekeys"
     };
-    /** Names of {@link KeyFlag}'s bits from the lowest. */
+    /** Names of the {@link KeyFlag} bits, indexed by bit position. */
     private static final List<String> KEY_FLAGS = List.of(
             "RO", "RW", "OW", "RM", "access", "update", "insert", "delete", "not_key", "incomplete", "variable_flags");
 
@@ -69,7 +69,6 @@ public final class CommandDescription {
         this.reply = reply;
     }
 
-    // ---- COMMAND INFO
 
     CallOutcome info(Command command) {
         CommandSpec spec = command.spec();
@@ -122,7 +121,7 @@ public final class CommandDescription {
         return names;
     }
 
-    /** What is done with a key, in Redis' words and order. */
+    /** Writes key flags with Redis' names and order. */
     void keyFlags(int flags) {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < KEY_FLAGS.size(); i++) {
@@ -193,7 +192,6 @@ public final class CommandDescription {
         reply.integer(value);
     }
 
-    // ---- COMMAND DOCS
 
     CallOutcome docs(Command command) {
         CommandFacts.Facts known = facts.of(command.name());

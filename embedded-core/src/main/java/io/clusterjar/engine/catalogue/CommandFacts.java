@@ -13,20 +13,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code COMMAND DOCS} and {@code COMMAND INFO} say beside the rows of the table: since when, how complex, which
- * arguments, hints to proxies. Read from a resource when it is first asked for, for most nodes never are.
+ * The documentation that {@code COMMAND DOCS} and {@code COMMAND INFO} report: versions, complexity, arguments and
+ * tips. Loaded from a resource on first use, because most nodes never need it.
  */
 final class CommandFacts {
     private static final String RESOURCE = "commands.tsv";
     private static final int FIELDS = 10;
     private static final int MOST_FIELDS = FIELDS + 2;
 
-    /**
-     * Something that a version brought, or a note on the key specification of that index: what is said, and to what.
-     */
+    /** A history entry (the subject is a version) or a key specification note (the subject is its index). */
     record Note(String to, String text) {}
 
-    /** The facts about one command; a text that is empty is unknown. */
+    /** The documentation of one command. An empty string means unknown. */
     record Facts(
             String since,
             String group,
@@ -40,12 +38,11 @@ final class CommandFacts {
             List<Note> history,
             List<Note> keyNotes) {
 
-        /** Its arguments, parsed anew. */
+        /** Parses the arguments on every call. */
         List<CommandArgument> arguments() {
             return CommandArgument.parse(argumentText);
         }
 
-        /** The note on its key specification of that index, or null. */
         @Nullable
         String keyNote(int index) {
             for (Note note : keyNotes) {
@@ -62,7 +59,7 @@ final class CommandFacts {
 
     private @Nullable Map<String, Facts> facts;
 
-    /** The facts about the command of that full name. */
+    /** Returns the documentation for a full command name. */
     Facts of(String name) {
         Map<String, Facts> known = facts;
         if (known == null) {

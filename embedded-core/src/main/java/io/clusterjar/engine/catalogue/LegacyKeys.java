@@ -5,13 +5,11 @@ import io.clusterjar.command.KeySpec;
 import java.util.List;
 
 /**
- * The positions of keys as old clients know them: one range. Where a command's keys do not fit into one, it has movable
- * keys too.
+ * The legacy first, last and step key positions of {@code COMMAND INFO}.
  *
- * @param first word of the first key; 0 when the command has none at a fixed place
- * @param last word of the last key, from the end when negative
- * @param step distance of two keys
- * @param movable whether there are keys outside the range
+ * @param first argument index of the first key, or 0 if no key has a fixed position
+ * @param last argument index of the last key; a negative value counts from the end
+ * @param movable true if there are keys outside this range
  */
 record LegacyKeys(int first, int last, int step, boolean movable) {
     static LegacyKeys of(List<KeySpec> keys) {

@@ -1,6 +1,6 @@
 /**
- * What a node tells of its own commands: {@code COMMAND} with all that follows it. Knows the table of commands, not
- * what they do.
+ * Command introspection. {@link CommandCommands} implements {@code COMMAND} from the command table and the texts in
+ * {@link CommandFacts}. Must not depend on command handlers.
  */
 @NullMarked
 package io.clusterjar.engine.catalogue;

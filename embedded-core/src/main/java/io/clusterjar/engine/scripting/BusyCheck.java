@@ -7,8 +7,8 @@ import io.clusterjar.engine.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a script is in the way. At first clients wait as they would for any command that takes its time; once that is
- * too long they are told so, but for those who can end it.
+ * Blocks other clients while a script is running. Their requests are deferred at first. After
+ * {@code busy-reply-threshold} they get {@code BUSY}, except for the commands that can end the script.
  */
 record BusyCheck(ScriptRunner runner) implements Check {
     private static final Refusal BY_SCRIPT =
@@ -16,7 +16,6 @@ record BusyCheck(ScriptRunner runner) implements Check {
     private static final Refusal BY_FUNCTION =
             Refusal.of("BUSY Redis is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE.");
 
-    /** What others are told while {@code run} runs too long. */
     static Refusal refusal(Run run) {
         return run.isEval ? BY_SCRIPT : BY_FUNCTION;
     }

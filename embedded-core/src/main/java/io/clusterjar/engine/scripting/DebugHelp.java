@@ -2,7 +2,7 @@ package io.clusterjar.engine.scripting;
 
 import java.util.List;
 
-/** What the debugger says of its commands, in Redis' words. */
+/** The help text of Redis' Lua debugger. */
 final class DebugHelp {
     static final List<String> LINES = List.of(
             "Redis Lua debugger help:",

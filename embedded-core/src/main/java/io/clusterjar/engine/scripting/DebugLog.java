@@ -4,13 +4,13 @@ import io.clusterjar.protocol.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a debugger has to say, until it is sent: lines of one char a byte. */
+/** Buffers the debugger's output lines (Latin-1) until they are sent. */
 final class DebugLog {
     private static final int DEFAULT_LENGTH = 256;
     private static final int MIN_LENGTH = 60;
 
     private final List<String> lines = new ArrayList<>();
-    /** Values and replies are cut there; 0 is never. */
+    /** Values and replies are truncated at this length; 0 for no limit. */
     private int maxLength = DEFAULT_LENGTH;
 
     private boolean hinted;
@@ -19,7 +19,7 @@ final class DebugLog {
         lines.add(line);
     }
 
-    /** Adds a value or a reply, which may be long. */
+    /** Adds a value or reply, truncated if necessary. */
     void addValue(StringBuilder line) {
         boolean tooLong = maxLength > 0 && line.length() > maxLength;
         if (tooLong) {
@@ -33,13 +33,11 @@ final class DebugLog {
         }
     }
 
-    /** The command {@code maxlen} with a new limit. */
     void maxLength(int wanted) {
-        hinted = true; // he knows
+        hinted = true; // The user already knows about maxlen.
         maxLength = wanted == 0 ? 0 : Math.max(wanted, MIN_LENGTH);
     }
 
-    /** Says what the limit is. */
     void tellMaxLength() {
         add(
                 maxLength == 0
@@ -47,7 +45,7 @@ final class DebugLog {
                         : "<value> replies are truncated at " + maxLength + " bytes.");
     }
 
-    /** Sends all that has gathered. */
+    /** Sends and clears the buffered lines. */
     void sendTo(RespWriter out) {
         out.array(lines.size());
         for (String line : lines) {

@@ -17,8 +17,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Redis' debugger for one script, as {@code redis-cli --ldb} talks to it. While the script stands still, what its client sends
- * are commands of the debugger; each is answered by an array of lines.
+ * A debugging session for one script, with the protocol of {@code redis-cli --ldb}. While the script is stopped, the
+ * client's requests are debugger commands. Each is answered with an array of lines.
  */
 final class DebugSession implements LineListener {
     private static final String USER_SCRIPT = "user_script";
@@ -28,12 +28,12 @@ final class DebugSession implements LineListener {
     private static final int MAX_WORD_BYTES = 1024;
     private static final int CONTEXT_LINES = 5;
     private static final int SHOWN_WORDS = 10;
-    /** What makes the script go on, and runs what a command of the debugger calls in its place. */
+    /** Controls the script that is being debugged. */
     interface Script {
-        /** Lets it run until it stops again or ends. */
+        /** Resumes the script until it stops again or ends. */
         void goOn();
 
-        /** Runs {@code task} as if the script did it. */
+        /** Runs {@code task} in the script's context. */
         void within(Runnable task);
     }
 
@@ -44,11 +44,11 @@ final class DebugSession implements LineListener {
     private final DebugView view;
     private final Script script;
 
-    /** Whether it stops at the next line, and shows meanwhile what is called. */
+    /** True in step mode: stop at the next line and log Redis calls. */
     private boolean steps = true;
-    /** Why it stops at the next line although no breakpoint is there. */
+    /** Reason to stop at the next line, or null. */
     private @Nullable String reason;
-    /** What the line ends in that the script stands before. */
+    /** Error to raise when the script resumes, or null. */
     private @Nullable String failure;
 
     private boolean stopped;
@@ -62,20 +62,20 @@ final class DebugSession implements LineListener {
         view = new DebugView(machine, this.source, log);
     }
 
-    // ---- stopping
+    // ---- Stopping
 
     @Override
     public boolean pausesBefore(String chunk, int line, boolean possible) {
         goesOn();
         source.current(line);
         if (!chunk.contains(USER_SCRIPT)) {
-            return false; // what the debugger evaluates
+            return false; // Code from the debugger's eval command.
         }
         if (source.isBreakpoint(line) && reason == null) {
             reason = "break point";
         }
         if (!possible || !steps && reason == null) {
-            return false; // within a call by a function of Java it stops behind that
+            return false; // Inside a callback from Java, the stop is deferred until it returns.
         }
         stop(reason == null ? "step over" : reason);
         return true;
@@ -89,19 +89,17 @@ final class DebugSession implements LineListener {
         source.show(source.current(), log);
     }
 
-    /** It ran for long without a line where it would have stopped: stops it between two instructions. */
+    /** Stops the script between two instructions, because it has not reached a stopping line in time. */
     void interrupt() {
         String why = steps ? "step over" : "timeout reached, infinite loop?";
         source.current(machine.lua.stack().get(0).line());
         stop(why);
     }
 
-    /** Whether it stands still, and hears commands. */
     boolean isStopped() {
         return stopped;
     }
 
-    /** Whether it is to stop at the next line. */
     boolean steps() {
         return steps;
     }
@@ -115,15 +113,15 @@ final class DebugSession implements LineListener {
         }
     }
 
-    // ---- talking
+    // ---- Debugger protocol
 
-    /** Says why it stands still, and hears commands from now on. */
+    /** Reports the stop reason and starts accepting debugger commands. */
     void open() {
         send();
         client.handTo(this::command);
     }
 
-    /** The script has ended: its reply is the last thing that the client hears. */
+    /** Ends the session. The connection closes after the script's reply. */
     void end() {
         client.handTo(null);
         log.add("<endsession>");
@@ -131,12 +129,11 @@ final class DebugSession implements LineListener {
         client.closeAfterReply();
     }
 
-    /** Whether nobody is there any more who could let the script go on. */
     boolean isLeft() {
         return left;
     }
 
-    /** Nobody is there any more: the script runs to its end. */
+    /** Clears the breakpoints and lets the script finish, because the client has disconnected. */
     void leave() {
         left = true;
         source.breakpoints().clear();
@@ -228,7 +225,7 @@ final class DebugSession implements LineListener {
         return broken;
     }
 
-    /** The number that a word begins with, 0 when it begins with none. */
+    /** Parses the leading digits of an argument like {@code atoi}. */
     private static int number(Args args, int word) {
         String text = args.text(word);
         int end = text.startsWith("-") ? 1 : 0;
@@ -239,7 +236,7 @@ final class DebugSession implements LineListener {
         return digits.isEmpty() || digits.equals("-") ? 0 : (int) Long.parseLong(digits);
     }
 
-    // ---- running something else in between
+    // ---- Evaluation while stopped
 
     private void evaluate(Args args) {
         StringBuilder code = new StringBuilder();
@@ -269,7 +266,7 @@ final class DebugSession implements LineListener {
         }
     }
 
-    /** Calls {@code redis.call}, which shows what it does while the debugger steps. */
+    /** Invokes {@code redis.call} in step mode, which logs the command and its reply. */
     private void callRedis(Args args) {
         @Nullable Object[] words = new Object[args.count() - 1];
         for (int i = 0; i < words.length; i++) {
@@ -282,20 +279,18 @@ final class DebugSession implements LineListener {
             try {
                 machine.lua.callWhilePaused(call, words);
             } catch (LuaError shown) {
-                // the library has told it already
+                // Already logged by redis.call.
             }
         });
         steps = false;
     }
 
-    // ---- what the script calls
+    // ---- Callbacks from the redis table
 
-    /** {@code redis.breakpoint()}. */
     void breakpoint() {
         reason = "redis.breakpoint() called";
     }
 
-    /** {@code redis.debug(...)}. */
     void debug(LuaCall call) {
         StringBuilder line = new StringBuilder("<debug> line " + source.current() + ": ");
         ValueText values = new ValueText(line, machine::text);
@@ -306,7 +301,7 @@ final class DebugSession implements LineListener {
         log.add(line.toString());
     }
 
-    /** {@code redis.call} is about to run a command. */
+    /** Logs a command that {@code redis.call} is about to run. */
     void calls(Args args) {
         if (steps) {
             StringBuilder line = new StringBuilder("<redis>");
@@ -320,7 +315,6 @@ final class DebugSession implements LineListener {
         }
     }
 
-    /** A command has replied. */
     void replied(RespWriter out) {
         if (steps) {
             byte[] reply = out.buffer();
@@ -333,7 +327,7 @@ final class DebugSession implements LineListener {
         }
     }
 
-    /** A command was not run; its error begins with a code, which is not shown when it is {@code ERR}. */
+    /** Logs a rejected command. The error code is omitted if it is {@code ERR}. */
     void refused(String error) {
         if (steps) {
             log.add("<error> " + (error.startsWith(PLAIN_CODE) ? error.substring(PLAIN_CODE.length()) : "-" + error));

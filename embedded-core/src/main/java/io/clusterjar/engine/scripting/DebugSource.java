@@ -4,14 +4,13 @@ import io.clusterjar.base.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The source of a script as its debugger shows it: lines, counted from 1, where it stands and where it is to stop. */
+/** The source lines, current line and breakpoints of a debugged script. Line numbers start at 1. */
 final class DebugSource {
-    /** Most breakpoints. */
     static final int MAX_BREAKPOINTS = 64;
 
     private final String[] lines;
     private final List<Integer> breakpoints = new ArrayList<>();
-    /** The line that runs, or comes next. */
+    /** The line that is running or runs next. */
     private int current;
 
     DebugSource(byte[] source) {
@@ -30,7 +29,6 @@ final class DebugSource {
         current = line;
     }
 
-    // ---- breakpoints
 
     List<Integer> breakpoints() {
         return breakpoints;
@@ -40,7 +38,7 @@ final class DebugSource {
         return breakpoints.contains(line);
     }
 
-    /** Adds a breakpoint; false when there is no such line. */
+    /** Adds a breakpoint. Returns false if the line does not exist. */
     boolean add(long line) {
         if (line <= 0 || line > lines.length) {
             return false;
@@ -51,14 +49,13 @@ final class DebugSource {
         return true;
     }
 
-    /** Removes a breakpoint; false when there is none. */
+    /** Removes a breakpoint. Returns false if there was none. */
     boolean remove(long line) {
         return breakpoints.removeIf(breakpoint -> breakpoint == line);
     }
 
-    // ---- showing
 
-    /** Shows the lines that are not further than {@code context} from {@code around}. */
+    /** Prints the lines within {@code context} lines of {@code around}. */
     void list(int around, int context, DebugLog log) {
         for (int line = 1; line <= lines.length; line++) {
             if (Math.abs((long) around - line) <= context) {

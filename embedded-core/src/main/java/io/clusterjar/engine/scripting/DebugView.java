@@ -6,20 +6,18 @@ import io.clusterjar.protocol.Args;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a debugger shows of a script that stands still: where it is, what it holds, and where it will stop. */
+/** The debugger's inspection commands: {@code break}, {@code trace} and {@code print}. */
 final class DebugView {
     private final ScriptMachine machine;
     private final DebugSource source;
     private final DebugLog log;
 
-    /** Shows in {@code log} what {@code machine} runs, whose text is {@code source}. */
     DebugView(ScriptMachine machine, DebugSource source, DebugLog log) {
         this.machine = machine;
         this.source = source;
         this.log = log;
     }
 
-    /** The command {@code break}. */
     void breakpoints(Args args) {
         if (args.count() == 1) {
             if (source.breakpoints().isEmpty()) {
@@ -53,7 +51,6 @@ final class DebugView {
         }
     }
 
-    /** The command {@code trace}. */
     void trace() {
         String where = "In ";
         for (StackLevel level : machine.lua.stack()) {
@@ -63,7 +60,6 @@ final class DebugView {
         }
     }
 
-    /** The command {@code print} with a name. */
     void print(String name) {
         for (StackLevel level : machine.lua.stack()) {
             for (StackLevel.Variable variable : level.variables()) {
@@ -80,7 +76,6 @@ final class DebugView {
         }
     }
 
-    /** The command {@code print} without a name. */
     void printAll() {
         List<StackLevel.Variable> variables = machine.lua.stack().get(0).variables();
         for (StackLevel.Variable variable : variables) {
@@ -91,7 +86,6 @@ final class DebugView {
         }
     }
 
-    /** Shows a value. */
     void show(String before, @Nullable Object value) {
         StringBuilder line = new StringBuilder(before);
         new ValueText(line, machine::text).add(value);

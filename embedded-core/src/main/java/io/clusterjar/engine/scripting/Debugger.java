@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * {@code SCRIPT DEBUG}: which clients want their next script to be debugged, and the sessions that this leads to. As a
- * rule a session has the data for itself ({@link Fork}) and nothing of what it does stays; in a synchronous one it is the
- * node's own script, for whose end all others wait.
+ * {@code SCRIPT DEBUG}: the debug mode of each client, and the sessions. By default a session runs on a {@link Fork} of
+ * the data and its changes are discarded. A synchronous session runs on the node's data and blocks other clients.
  */
 final class Debugger {
-    /** What a client has asked for. */
+    /** A client's debug mode. */
     private static final class Wish {
         private boolean debugs;
         private boolean synchronous;
@@ -27,14 +26,14 @@ final class Debugger {
     private final Engine engine;
     private final ScriptRunner runner;
     private final MathLibrary math;
-    /** Those that have data of their own. */
+    /** Runners of the forked sessions. */
     private final Set<ScriptRunner> forks = new LinkedHashSet<>();
 
     /**
-     * None is debugged yet.
+     * Creates a debugger.
      *
-     * @param runner runs the node's own scripts
-     * @param math has the node's chance
+     * @param runner the node's own script runner
+     * @param math holds the node's random state
      */
     Debugger(Engine engine, ScriptRunner runner, MathLibrary math) {
         this.engine = engine;
@@ -42,7 +41,6 @@ final class Debugger {
         this.math = math;
     }
 
-    /** {@code SCRIPT DEBUG}. */
     CallOutcome choose(EngineCall call) {
         Connection client = call.connection();
         if (client.pendingOutput()) {
@@ -59,13 +57,12 @@ final class Debugger {
         return call.reply().ok();
     }
 
-    /** Whether {@code client} wants its scripts to be debugged. */
     boolean isWantedBy(Connection client) {
         Wish wish = client.attached(Wish.class);
         return wish != null && wish.debugs;
     }
 
-    /** Begins a session for the script that {@code call} has sent. */
+    /** Starts a session for the script in {@code call}. */
     CallOutcome begin(EngineCall call, boolean readOnly) {
         if (!call.mayWait()) {
             throw new CommandError("ERR a script can't be debugged within a transaction");
@@ -102,7 +99,7 @@ final class Debugger {
         }
     }
 
-    /** Ends all sessions that have data of their own, for the node begins anew. */
+    /** Aborts all forked sessions when the node is reset. */
     void beginAnew() {
         List.copyOf(forks).forEach(ScriptRunner::abandon);
     }

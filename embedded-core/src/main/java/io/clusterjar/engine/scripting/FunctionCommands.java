@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of functions. */
+/** Implements {@code FCALL} and {@code FUNCTION}. */
 final class FunctionCommands implements CommandGroup {
     private static final int FIRST_KEY = 3;
     private static final String ENGINE = "LUA";
@@ -86,7 +86,6 @@ final class FunctionCommands implements CommandGroup {
         return runner.run(call, function.machine(), function.script(), false, readOnly, names, values);
     }
 
-    // ---- libraries
 
     private CallOutcome load(Call call) {
         Args args = call.args();
@@ -168,7 +167,6 @@ final class FunctionCommands implements CommandGroup {
         throw error("Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
     }
 
-    // ---- questions
 
     private CallOutcome list(Call call) {
         Args args = call.args();

@@ -3,12 +3,8 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.store.Libraries;
 import java.util.List;
 
-/**
- * A library that is compiled.
- *
- * @param source where it came from
- */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares or changes it
+/** A compiled function library and its source. */
+@SuppressWarnings("ArrayRecordComponent") // Never compared or modified.
 record FunctionLibrary(String name, byte[] source, List<LibraryFunction> functions) implements Libraries.Library {
     @Override
     public int functionCount() {

@@ -18,8 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The functions that a node can run. What it holds are {@link Libraries}, which are compiled here, each once, before
- * they are kept.
+ * A node's function registry. It compiles each library once, stores it in {@link Libraries} and indexes its functions.
  */
 final class Functions {
     private final Engine engine;
@@ -30,18 +29,18 @@ final class Functions {
 
     private @Nullable LibraryCompiler compiler;
     private final Map<String, FunctionLibrary> libraries = new LinkedHashMap<>();
-    /** By their names in lower case, for their case is no matter; never iterated. */
+    /** Keyed by lower-case name, because function names are case-insensitive. Never iterated. */
     private final Map<String, LibraryFunction> functions = new HashMap<>();
 
     private @Nullable LibraryFunction recent;
     private long generation;
 
     /**
-     * No functions yet.
+     * Creates an empty registry.
      *
-     * @param math has the node's chance
-     * @param running the script that runs, or null
-     * @param watch watches over functions that run
+     * @param math holds the node's random state
+     * @param running supplies the running script, or null
+     * @param watch the interpreter hook for running functions
      */
     Functions(Engine engine, MathLibrary math, Supplier<@Nullable Run> running, Watch watch) {
         this.engine = engine;
@@ -55,16 +54,15 @@ final class Functions {
 
     private LibraryCompiler compiler() {
         LibraryCompiler made = compiler;
-        if (made == null || running.get() != null) { // a function that is paused has its machine for itself
+        if (made == null || running.get() != null) { // A paused function still occupies its Lua state.
             made = new LibraryCompiler(engine, new ScriptMachine(engine, math, running, true), watch);
             compiler = made;
         }
         return made;
     }
 
-    // ---- asking
 
-    /** The function that word {@code word} names, or null. */
+    /** Returns the function that an argument names, or null. */
     @Nullable
     LibraryFunction named(Args args, int word) {
         look();
@@ -76,13 +74,13 @@ final class Functions {
         return last;
     }
 
-    /** All libraries, in the order in which their names came. */
+    /** Returns the libraries in insertion order. */
     Collection<FunctionLibrary> libraries() {
         look();
         return Collections.unmodifiableCollection(libraries.values());
     }
 
-    /** Takes over what has changed among the sources. */
+    /** Rebuilds the index if the stored libraries have changed. */
     private void look() {
         if (generation == sources.generation()) {
             return;
@@ -91,7 +89,7 @@ final class Functions {
         functions.clear();
         recent = null;
         for (Libraries.Library kept : sources.all()) {
-            FunctionLibrary library = (FunctionLibrary) kept; // we have made them all
+            FunctionLibrary library = (FunctionLibrary) kept; // All libraries are compiled by this class.
             libraries.put(library.name(), library);
             addTo(functions, library);
         }
@@ -104,15 +102,12 @@ final class Functions {
         }
     }
 
-    // ---- changing
 
     /**
-     * Takes a library.
+     * Compiles and stores a library, and returns its name.
      *
-     * @param replaces whether one of the same name gives way
-     * @param trusted whether it was loaded before, on the master
-     * @return its name
-     * @throws IllegalArgumentException in Redis' words, when it can't be taken; nothing has changed then
+     * @param trusted true if it comes from the master or the AOF
+     * @throws IllegalArgumentException with Redis' message if the library is rejected; nothing has changed
      */
     String load(byte[] source, boolean replaces, boolean trusted) {
         look();
@@ -124,7 +119,9 @@ final class Functions {
         return name;
     }
 
-    /** A library has come by a snapshot: among ours, or among others that may take their place. */
+    /**
+     * Compiles a library from an RDB. The target is the live set of libraries, or a temporary one that may replace it.
+     */
     private FunctionLibrary arrive(byte[] source, Libraries others) {
         Map<String, LibraryFunction> theirs = functions;
         if (others == sources) {
@@ -153,41 +150,41 @@ final class Functions {
         return new IllegalArgumentException("Function " + function.script().name() + " already exists");
     }
 
-    /** Takes a library that is compiled, with nobody in its way. */
+    /** Stores a compiled library that has no name conflicts. */
     private void take(FunctionLibrary library) {
         sources.put(library.name(), library);
     }
 
-    /** Forgets a library; whether it was there. */
+    /** Deletes a library. Returns true if it existed. */
     boolean delete(String name) {
         return sources.has(name) && sources.remove(name);
     }
 
-    /** Forgets everything, and whatever functions have left in the machine. */
+    /** Deletes all libraries and discards their Lua state. */
     void flush() {
         sources.clear();
         compiler = null;
     }
 
-    /** What becomes of the libraries that are there when others are restored. */
+    /** The policy of {@code FUNCTION RESTORE} for existing libraries. */
     enum Restoring {
-        /** They go. */
+        /** Deletes them. */
         FLUSH,
-        /** They stay; those that come must not be among them. */
+        /** Keeps them and fails on a name conflict. */
         APPEND,
-        /** Those give way whose name comes. */
+        /** Replaces those with the same name. */
         REPLACE
     }
 
-    /** Libraries on their way into the node: all come, or none. */
+    /** The libraries of one {@code FUNCTION RESTORE}, which are installed atomically. */
     final class Arrival {
         private final Map<String, FunctionLibrary> coming = new LinkedHashMap<>();
         private final Map<String, LibraryFunction> comingFunctions = new LinkedHashMap<>();
 
         /**
-         * Compiles one more.
+         * Compiles a library.
          *
-         * @throws IllegalArgumentException in Redis' words, when it can't be taken
+         * @throws IllegalArgumentException with Redis' message if it is rejected
          */
         void add(byte[] source) {
             String name = LibraryHeader.of(source).name();
@@ -205,9 +202,9 @@ final class Functions {
         }
 
         /**
-         * Lets all in.
+         * Installs all libraries.
          *
-         * @throws IllegalArgumentException in Redis' words, when others are in their way
+         * @throws IllegalArgumentException with Redis' message on a name conflict
          */
         void end(Restoring how) {
             look();

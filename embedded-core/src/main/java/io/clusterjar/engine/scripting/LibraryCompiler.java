@@ -14,16 +14,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Makes libraries out of their sources. Each runs once, to register its functions; meanwhile it sees hardly anything
- * and has little time.
+ * Compiles function libraries. Each library runs once to register its functions, with restricted globals and a time
+ * limit.
  */
 final class LibraryCompiler {
     private static final LuaString CHUNK = LuaString.of("@user_function");
-    /** So long a library of a client may take. */
+    /** Time limit for a library that a client loads. */
     private static final long CLIENT_LIMIT_NS = 500_000_000;
-    /** So long others may: the master and files, whose libraries were in time once, perhaps on a faster machine. */
+    /** Time limit for a library from the master or a file. It loaded in time before, possibly on a faster machine. */
     private static final long TRUSTED_LIMIT_NS = 10 * CLIENT_LIMIT_NS;
-    /** So often it is asked where no time passes, as in a simulation, each time after ten thousand jumps and calls. */
+    /** Limit in virtual time, in interpreter checks. There is one check per 10,000 jumps and calls. */
     private static final int TIMELESS_LIMIT = 2_000;
 
     private final Engine engine;
@@ -31,9 +31,9 @@ final class LibraryCompiler {
     private final Watch usual;
 
     /**
-     * A compiler into {@code machine}.
+     * Creates a compiler.
      *
-     * @param usual who watches over functions that run
+     * @param usual the interpreter hook to restore after each load
      */
     LibraryCompiler(Engine engine, ScriptMachine machine, Watch usual) {
         this.engine = engine;
@@ -43,10 +43,10 @@ final class LibraryCompiler {
     }
 
     /**
-     * Compiles a library and lets it register its functions.
+     * Compiles a library and registers its functions.
      *
-     * @param trusted whether it was loaded before, so that it is given more time
-     * @throws IllegalArgumentException in Redis' words, when it can't be loaded
+     * @param trusted true to apply the longer time limit
+     * @throws IllegalArgumentException with Redis' message if loading fails
      */
     FunctionLibrary compile(byte[] source, boolean trusted) {
         LibraryHeader header = LibraryHeader.of(source);
@@ -106,7 +106,7 @@ final class LibraryCompiler {
         }
     }
 
-    /** Ends what takes too long. */
+    /** Aborts a library that takes too long to load. */
     private static final class TimeLimit implements Watch {
         private final Engine engine;
         private final long limitNs;

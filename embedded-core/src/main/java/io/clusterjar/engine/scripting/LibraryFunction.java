@@ -5,13 +5,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A function of a library.
+ * A function that a library has registered.
  *
- * @param script what runs
- * @param machine where it runs
- * @param key its name in lower case, by which it is found
- * @param library the name of its library
- * @param description what it is for, when its library says so
+ * @param machine the Lua state that it runs in
+ * @param key the lower-case name, used for lookups
+ * @param library the library's name
  */
 record LibraryFunction(
         Script script,
@@ -19,7 +17,6 @@ record LibraryFunction(
         String key,
         String library,
         @Nullable LuaString description) {
-    /** A function that its library has registered. */
     static LibraryFunction of(Script script, ScriptMachine machine, String library, @Nullable LuaString description) {
         return new LibraryFunction(script, machine, script.name().toLowerCase(Locale.ROOT), library, description);
     }

@@ -6,29 +6,32 @@ import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
-/** Errors as scripts see them: tables with {@code err}, and once they have ended a script, with where that was. */
+/**
+ * Builds and reads Lua error tables. A table has an {@code err} field, plus {@code source} and {@code line} once the
+ * error has ended a script.
+ */
 final class RedisError {
     static final LuaString ERR = LuaString.of("err");
     static final LuaString SOURCE = LuaString.of("source");
     static final LuaString LINE = LuaString.of("line");
-    /** Whether statistics know of it already. */
+    /** Marks an error that the error statistics already include. */
     static final LuaString COUNTED = LuaString.of("ignore_error_stats_update");
 
     private RedisError() {}
 
-    /** An error that begins with its code. */
+    /** Creates an error from text that starts with the error code. */
     static LuaTable of(LuaString text) {
         LuaTable table = new LuaTable(0, 1);
         table.set(ERR, text);
         return table;
     }
 
-    /** An error in Redis' words, of one byte a char; {@code ERR} is put before it. */
+    /** Creates an error from a Latin-1 message, prefixed with {@code ERR}. */
     static LuaTable of(String message) {
         return of(LuaString.of(Bytes.latin1("ERR " + message)));
     }
 
-    /** The error reply of a command, which was counted there. */
+    /** Wraps a command's error reply, which has already been counted. */
     static LuaTable counted(LuaString text) {
         LuaTable table = new LuaTable(0, 2);
         table.set(ERR, text);
@@ -36,7 +39,7 @@ final class RedisError {
         return table;
     }
 
-    /** What C takes a text for: it ends at the first zero byte. */
+    /** Returns the text up to the first NUL byte. */
     static String inC(LuaString text) {
         return Bytes.text(text.bytes(), 0, lengthInC(text));
     }
@@ -49,7 +52,7 @@ final class RedisError {
         return length;
     }
 
-    /** The text of an error without line ends at its end. */
+    /** Returns the text up to the first NUL byte, without trailing line breaks. */
     static String trimmed(LuaString error) {
         int end = lengthInC(error);
         while (end > 0 && (error.byteAt(end - 1) == '\r' || error.byteAt(end - 1) == '\n')) {
@@ -58,13 +61,12 @@ final class RedisError {
         return Bytes.text(error.bytes(), 0, end);
     }
 
-    /** The text of an error that nobody has caught: what it was thrown with, or its {@code err}. */
+    /** Returns the message of an uncaught error: the thrown value, or its {@code err} field. */
     static String textOf(LuaError error) {
         Object text = error.value() instanceof LuaTable table ? table.get(ERR) : error.value();
         return text instanceof LuaString || text instanceof Double ? text.toString() : error.getMessage();
     }
 
-    /** Whether a value is an error whose reply is not to be counted again. */
     static boolean isCounted(@Nullable Object value) {
         return value instanceof LuaTable table && Boolean.TRUE.equals(table.get(COUNTED));
     }

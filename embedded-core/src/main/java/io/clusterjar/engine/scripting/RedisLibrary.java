@@ -22,7 +22,7 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The table {@code redis}: what scripts ask of the node. */
+/** The {@code redis} table of scripts and functions. */
 final class RedisLibrary {
     private static final Logger LOG = LazyLogger.of(RedisLibrary.class);
     private static final Level[] LEVELS = {Level.DEBUG, Level.DEBUG, Level.INFO, Level.WARNING};
@@ -31,9 +31,9 @@ final class RedisLibrary {
     private static final int REPL_ALL = REPL_AOF | REPL_REPLICA;
     private static final int SMALL_BYTES = 1024;
     private static final int KEPT_BYTES = 64 * 1024;
-    /** What a call may take beside its words. */
+    /** Estimated overhead of a call, excluding its arguments. */
     private static final long CALL_BYTES = 256;
-    /** So long the words of a call are together at most: no array is longer. */
+    /** Maximum total size of a call's arguments: the JVM's array limit. */
     private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
     private final Engine engine;
@@ -44,16 +44,16 @@ final class RedisLibrary {
     private int end;
 
     /**
-     * The library for one machine.
+     * Creates the library for one Lua state.
      *
-     * @param running the script that calls, null while libraries of functions are loaded
+     * @param running supplies the running script, or null while a library loads
      */
     RedisLibrary(Engine engine, Supplier<@Nullable Run> running) {
         this.engine = engine;
         this.running = running;
     }
 
-    /** The library as scripts see it, or functions that run. */
+    /** Builds the table for scripts or for running functions. */
     LuaTable open(boolean forFunctions) {
         LuaTable table = new LuaTable(0, 32);
         LateFunction.add(
@@ -70,7 +70,7 @@ final class RedisLibrary {
         return table;
     }
 
-    /** The library as functions see it while they are loaded. */
+    /** Builds the restricted table that a library sees while it loads. */
     static LuaTable openLoading(Engine engine, JavaFunction registration) {
         LuaTable table = new LuaTable(0, 8);
         table.set("register_function", registration);
@@ -121,7 +121,7 @@ final class RedisLibrary {
         return run;
     }
 
-    // ---- calls
+    // ---- redis.call and redis.pcall
 
     private void call(LuaCall call, boolean raises) {
         Run run = run();
@@ -134,11 +134,11 @@ final class RedisLibrary {
                     run.session.refused("ERR " + wrong);
                 }
             } else {
-                call.claim(end + CALL_BYTES); // what it changes is kept for replicas until the script has ended
+                call.claim(end + CALL_BYTES); // Writes are buffered for propagation until the script ends.
                 reply = call(run, call);
             }
         } finally {
-            if (words.length > KEPT_BYTES) { // the next call may not come for hours
+            if (words.length > KEPT_BYTES) { // Do not retain a large buffer between calls.
                 words = new byte[SMALL_BYTES];
                 args.reset(words);
             }
@@ -169,11 +169,11 @@ final class RedisLibrary {
             engine.innerCalls().run(run.caller, command, args);
             run.isInNode = false;
             return reply(run, call);
-        } catch (OutOfMemoryError e) { // the node goes on, and so does a script that catches it
+        } catch (OutOfMemoryError e) { // The node survives this, and so does a script that catches it.
             run.isInNode = false;
             throw e;
         } finally {
-            run.caller.out().truncate(0); // however it ended: the next call must not find this reply
+            run.caller.out().truncate(0); // The next call must not see this reply.
         }
     }
 
@@ -202,7 +202,7 @@ final class RedisLibrary {
         return reply;
     }
 
-    /** Takes the arguments as the words of a request; what is wrong with them, or null. */
+    /** Converts the Lua arguments to a request. Returns an error message, or null. */
     private @Nullable String takeWords(LuaCall call) {
         int count = call.count();
         if (count == 0) {
@@ -235,7 +235,7 @@ final class RedisLibrary {
         end += word.length;
     }
 
-    /** How long an array of {@code length} becomes that has to hold so many bytes. */
+    /** Returns the new capacity of an array that must hold {@code bytes}. */
     static int roomFor(int length, long bytes) {
         if (bytes > MAX_BYTES) {
             throw LuaError.noMemory();
@@ -245,7 +245,7 @@ final class RedisLibrary {
 
     private static String text(double number) {
         if (number == 0) {
-            return "0"; // of either sign
+            return "0"; // Also for -0.
         }
         return Double.isNaN(number) ? LuaNumbers.text(number).toString() : Numbers.formatDouble(number);
     }
@@ -278,7 +278,7 @@ final class RedisLibrary {
         call.returns(!caller.isRestricted() || caller.session().user().judge(command, args) == null);
     }
 
-    // ---- the rest
+    // ---- Other functions
 
     private void setVersion(LuaCall call) {
         if (call.count() != 1) {
@@ -291,13 +291,13 @@ final class RedisLibrary {
         run().caller.out().version((int) version);
     }
 
-    /** As C takes it: what is no number is 0. */
+    /** Converts like {@code lua_tonumber}: a non-numeric value is 0. */
     private static long number(@Nullable Object value) {
         Double number = numberOrNull(value);
         return number == null ? 0 : LuaNumbers.toLong(number);
     }
 
-    /** A number, or a text that says one. */
+    /** Returns a number or numeric string as a number, otherwise null. */
     private static @Nullable Double numberOrNull(@Nullable Object value) {
         return value instanceof LuaString text
                 ? LuaNumbers.parse(text)

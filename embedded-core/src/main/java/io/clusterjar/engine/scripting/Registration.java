@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code redis.register_function} while one library is loaded: what it has registered. */
+/** Implements {@code redis.register_function} and collects the functions of the library that is being loaded. */
 final class Registration {
     private static final String FUNCTION = "redis.register_function";
 
@@ -23,18 +23,17 @@ final class Registration {
     private final Map<String, LibraryFunction> functions = new LinkedHashMap<>();
     private boolean ended;
 
-    /** For the library of that name, while {@code machine} runs it. */
     Registration(String library, ScriptMachine machine) {
         this.library = library;
         this.machine = machine;
     }
 
-    /** The library is loaded: its functions can register no others when they run. */
+    /** Rejects further registrations, such as those from a running function. */
     void end() {
         ended = true;
     }
 
-    /** The functions in the order in which they came. */
+    /** Returns the functions in registration order. */
     List<LibraryFunction> functions() {
         return List.copyOf(functions.values());
     }
@@ -43,7 +42,7 @@ final class Registration {
         return new LuaError(RedisError.of(message));
     }
 
-    /** Takes a name and a function, or a table of named arguments. */
+    /** Registers a function from a name and callback, or from a table of named arguments. */
     void register(LuaCall call) {
         if (ended) {
             throw error(FUNCTION + " can only be called on FUNCTION LOAD command");
@@ -113,7 +112,7 @@ final class Registration {
         return text;
     }
 
-    /** As Lua's C functions take strings: numbers are some, too. */
+    /** Converts like {@code lua_tostring}, which accepts numbers too. */
     private static @Nullable LuaString text(@Nullable Object value) {
         return value instanceof LuaString string
                 ? string

@@ -7,7 +7,7 @@ import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.protocol.RespWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the reply of a command, as it was written, into what a script sees of it. */
+/** Converts a command's RESP reply to a Lua value. */
 final class ReplyReader {
     private static final LuaString OK = LuaString.of("ok");
     private static final LuaString DOUBLE = LuaString.of("double");
@@ -18,7 +18,7 @@ final class ReplyReader {
     private static final LuaString FORMAT = LuaString.of("format");
     private static final LuaString STRING = LuaString.of("string");
     private static final int FORMAT_LENGTH = 3;
-    /** What an element takes beside its own bytes: a string of its own, and a place in a table. */
+    /** Approximate overhead per element: a string object and a table slot. */
     private static final long ELEMENT_BYTES = 56;
 
     private static final byte[] NOTHING = {};
@@ -26,7 +26,7 @@ final class ReplyReader {
     private byte[] bytes = NOTHING;
     private int at;
 
-    /** The reply that {@code out} holds; {@code call} asks for the memory that it takes in a script. */
+    /** Converts the reply in {@code out} and reserves its memory through {@code call}. */
     @Nullable
     Object read(RespWriter out, LuaCall call) {
         call.claim(out.length());
@@ -59,13 +59,13 @@ final class ReplyReader {
         };
     }
 
-    /** Scripts do not see attributes. */
+    /** Skips an attribute, which scripts do not see. */
     private @Nullable Object valueAfterAttribute(int pairs, LuaCall call) {
         map(pairs, call);
         return value(call);
     }
 
-    /** As C reads it, whatever Redis writes: {@code inf}, {@code -inf}, {@code nan}. */
+    /** Parses a RESP double, including {@code inf}, {@code -inf} and {@code nan}. */
     private static double number(String text) {
         return switch (text) {
             case "inf" -> Double.POSITIVE_INFINITY;
@@ -138,7 +138,7 @@ final class ReplyReader {
 
     private Object map(int pairs, LuaCall call) {
         call.claim(2 * ELEMENT_BYTES * pairs);
-        LuaTable table = new LuaTable(0, 0); // not presized, so that it iterates in the same order as in Redis
+        LuaTable table = new LuaTable(0, 0); // Not presized, so that the iteration order matches Redis.
         for (int i = 0; i < pairs; i++) {
             Object key = value(call);
             table.set(key, value(call));

@@ -3,7 +3,7 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.base.QuotedText;
 
-/** Shows the reply of a command in one line, one char a byte, as Redis' debugger does. */
+/** Formats a RESP reply as one Latin-1 line, like Redis' debugger. */
 final class ReplyText {
     private final StringBuilder text;
     private final byte[] bytes;
@@ -14,7 +14,7 @@ final class ReplyText {
         this.bytes = bytes;
     }
 
-    /** Appends the reply that {@code bytes} begin with. */
+    /** Appends the first reply in {@code bytes}. */
     static void append(StringBuilder text, byte[] bytes) {
         new ReplyText(text, bytes).add();
     }

@@ -11,8 +11,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what a script returns into the reply to its client. Tables within tables are gone through without a stack of
- * the thread, for scripts may nest them as deeply as they like.
+ * Converts a script's result to a RESP reply. Uses an explicit stack, because tables can be nested arbitrarily deep.
  */
 final class ReplyWriter {
     private static final LuaString OK = LuaString.of("ok");
@@ -24,7 +23,7 @@ final class ReplyWriter {
     private static final LuaString FORMAT = LuaString.of("format");
     private static final LuaString STRING = LuaString.of("string");
     private static final int FORMAT_LENGTH = 3;
-    /** So many tables lie within each other at most: there Lua's own stack ends. */
+    /** Nesting depth at which Redis reaches the Lua stack limit. */
     private static final int MAX_DEPTH = 7995;
 
     private enum Kind {
@@ -33,7 +32,7 @@ final class ReplyWriter {
         SET
     }
 
-    /** A table of which some elements are written. */
+    /** A partly written table. */
     private static final class Open {
         final Kind kind;
         final LuaTable table;
@@ -53,14 +52,14 @@ final class ReplyWriter {
     /**
      * Writes a value.
      *
-     * @param scriptVersion the version of the protocol that the script has chosen: 2 knows no booleans
+     * @param scriptVersion the version selected by {@code redis.setresp}; RESP2 has no booleans
      */
     void write(@Nullable Object value, RespWriter to, int scriptVersion) {
         out = to;
         knowsBooleans = scriptVersion >= 3;
-        open.clear(); // there may have been no memory for the one before
+        open.clear(); // The previous write may have run out of memory.
         writeOne(value);
-        while (!open.isEmpty() && !to.isCut()) { // a table that holds itself has no end
+        while (!open.isEmpty() && !to.isCut()) { // A cyclic table stops at the output limit.
             Open last = open.getLast();
             switch (last.kind) {
                 case ARRAY -> nextElement(last);
@@ -172,7 +171,7 @@ final class ReplyWriter {
         return count;
     }
 
-    /** Line ends become blanks, for a simple reply ends there. */
+    /** Replaces line breaks, which would end a simple reply, with spaces. */
     private static String line(String text) {
         return text.replace('\r', ' ').replace('\n', ' ');
     }

@@ -11,47 +11,43 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.protocol.RespWriter;
 import org.jspecify.annotations.Nullable;
 
-/** A script that runs: in whose name, since when, and what has come of it. */
+/** The state of one execution of a script or function. */
 final class Run {
     private static final Args NOTHING = new Args();
 
     final Script script;
-    /** Whether it was sent as a script; else it is a function. */
+    /** True for a script, false for a function. */
     final boolean isEval;
-    /** Who makes its calls, with a session and a writer of his own. */
+    /** Executes the script's commands, with its own session and reply buffer. */
     final Caller caller;
 
     final ScriptRules rules;
     final ScriptPacing pacing;
     private final Execution execution;
     private final boolean mayPause;
-    /** When it began, or went on after its debugger had stopped it. */
+    /** Start time. Reset when the debugger resumes the script. */
     long beganNs;
 
-    /** Whether {@code SCRIPT KILL} was said. */
     boolean killed;
-    /** Whether others are told that it runs too long. */
+    /** True after {@code busy-reply-threshold}, when other clients get {@code BUSY}. */
     boolean isSlow;
 
-    /** Whether the node does something for it: whatever is thrown there is no matter of the script alone. */
+    /** True while a command runs. An exception thrown there affects the node, not only the script. */
     boolean isInNode;
 
-    /** What it has asked for and got, garbage included. */
+    /** Total memory granted to the script, including garbage. */
     long lentBytes;
-    /** Whether it has asked in vain. */
+    /** True if a memory request was denied. */
     boolean lacksMemory;
 
-    /** Who debugs it, or null. */
     @Nullable
     DebugSession session;
 
-    /** What its client has sent, once it goes on in another turn. */
+    /** A copy of the request, set when the script first pauses. */
     Args request = NOTHING;
 
-    /** What it has returned. */
     @Nullable
     Object result;
-    /** What has ended it. */
     @Nullable
     LuaTable error;
 
@@ -74,7 +70,7 @@ final class Run {
         beganNs = nowNs;
     }
 
-    /** Whether its reply is an error that statistics know of already, from the call that it comes from. */
+    /** Returns true if the reply is a command's error that the statistics already include. */
     boolean isErrorCounted() {
         return RedisError.isCounted(error == null ? result : error);
     }
@@ -87,12 +83,12 @@ final class Run {
         return execution;
     }
 
-    /** Whether it is for others to have their turn. */
+    /** Returns true if the script should pause because its time slice is over. */
     boolean isPieceOver() {
         return mayPause && pacing.isSliceOver();
     }
 
-    /** Whether its client can wait while others have their turn. */
+    /** Returns true if the client can be blocked while the script is paused. */
     boolean mayPause() {
         return mayPause;
     }

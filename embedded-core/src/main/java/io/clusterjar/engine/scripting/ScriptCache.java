@@ -8,20 +8,22 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The scripts that a node has compiled, until {@code SCRIPT FLUSH}. Those in use are found without making a string. */
+/**
+ * The compiled scripts of a node, kept until {@code SCRIPT FLUSH}. Recently used scripts are found without allocation.
+ */
 final class ScriptCache {
     static final int HEX_DIGITS = 40;
-    /** What a script takes beside its source, as Redis reckons it. */
+    /** Overhead per script, as Redis reports it. */
     private static final int OVERHEAD_BYTES = 112;
 
     private static final int RECENT = 256;
 
-    private final Map<String, Script> scripts = new HashMap<>(); // never iterated
+    private final Map<String, Script> scripts = new HashMap<>(); // Never iterated.
     private final @Nullable Script[] recentByName = new Script[RECENT];
     private final @Nullable Script[] recentBySource = new Script[RECENT];
     private long bytes;
 
-    /** The script whose SHA-1 is word {@code word}, in digits of any case. */
+    /** Finds a script by the case-insensitive SHA-1 in an argument. */
     @Nullable
     Script named(Args args, int word) {
         if (args.length(word) != HEX_DIGITS) {
@@ -39,7 +41,7 @@ final class ScriptCache {
         return script;
     }
 
-    /** The script whose text is word {@code word}; null when it has to be looked for by its name. */
+    /** Finds a recently used script by its source. After a miss, the caller must look it up by SHA-1. */
     @Nullable
     Script recent(Args args, int word) {
         Script script = recentBySource[place(args.buffer(), args.offset(word), args.length(word))];
@@ -51,12 +53,12 @@ final class ScriptCache {
     private static int place(byte[] buffer, int offset, int length) {
         int hash = length;
         for (int i = 1; i <= 8 && i <= length; i++) {
-            hash = hash * 31 + buffer[offset + sample(length, i)]; // a few bytes tell most apart
+            hash = hash * 31 + buffer[offset + sample(length, i)]; // A few sampled bytes distinguish most scripts.
         }
         return (hash ^ hash >>> 8) & RECENT - 1;
     }
 
-    /** Where the eighth {@code i} of a text ends. */
+    /** Returns the offset at {@code i} eighths of a text. */
     static int sample(int length, int i) {
         return (int) ((length - 1L) * i / 8);
     }
@@ -66,7 +68,7 @@ final class ScriptCache {
         return scripts.get(name);
     }
 
-    /** Remembers that it was sent as text. */
+    /** Makes a script available to {@link #recent}. */
     void used(Script script) {
         recentBySource[place(script.source(), 0, script.source().length)] = script;
     }

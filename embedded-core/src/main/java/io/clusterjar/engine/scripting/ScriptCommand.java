@@ -17,29 +17,18 @@ import io.clusterjar.command.CommandTrait;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 
-/** The rows of scripts. */
+/** Metadata of the {@code EVAL} family and {@code SCRIPT}. */
 enum ScriptCommand implements CommandRow {
-    /** {@code EVAL}. */
     EVAL("eval", false),
-    /** {@code EVAL_RO}. */
     EVAL_RO("eval_ro", true),
-    /** {@code EVALSHA}. */
     EVALSHA("evalsha", false),
-    /** {@code EVALSHA_RO}. */
     EVALSHA_RO("evalsha_ro", true),
-    /** {@code SCRIPT}. */
     SCRIPT(CommandSpec.of("script", -2, 0, 0)),
-    /** {@code SCRIPT DEBUG}. */
     SCRIPT_DEBUG("script|debug", 3, NOSCRIPT),
-    /** {@code SCRIPT EXISTS}. */
     SCRIPT_EXISTS("script|exists", -3, NOSCRIPT),
-    /** {@code SCRIPT FLUSH}. */
     SCRIPT_FLUSH("script|flush", -2, NOSCRIPT),
-    /** {@code SCRIPT HELP}. */
     SCRIPT_HELP("script|help", 2, LOADING | STALE),
-    /** {@code SCRIPT KILL}. */
     SCRIPT_KILL("script|kill", 2, NOSCRIPT | ALLOW_BUSY),
-    /** {@code SCRIPT LOAD}. */
     SCRIPT_LOAD("script|load", 3, NOSCRIPT | STALE);
 
     private static final int RUNS = NOSCRIPT | SKIP_MONITOR | NO_MANDATORY_KEYS | STALE | MOVABLEKEYS;
@@ -58,7 +47,7 @@ enum ScriptCommand implements CommandRow {
         this(running(name, readOnly));
     }
 
-    /** A command that runs a script or a function. */
+    /** Returns the specification of a command that runs a script or function. */
     static CommandSpec running(String name, boolean readOnly) {
         return CommandSpec.of(
                 name,

@@ -9,7 +9,7 @@ import io.clusterjar.command.Help;
 import io.clusterjar.engine.EngineCall;
 import io.clusterjar.protocol.Args;
 
-/** The commands of scripts. */
+/** Dispatches the {@code EVAL} family and {@code SCRIPT}. */
 final class ScriptCommands implements CommandGroup {
     private final Scripts scripts;
 

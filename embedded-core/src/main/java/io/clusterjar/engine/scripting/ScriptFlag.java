@@ -3,19 +3,19 @@ package io.clusterjar.engine.scripting;
 import io.clusterjar.command.CommandFlag;
 import org.jspecify.annotations.Nullable;
 
-/** What scripts and functions say of themselves, as bits. */
+/** The flags that scripts and functions declare, as bits. */
 public final class ScriptFlag {
-    /** {@code no-writes}: it changes nothing. */
     public static final int NO_WRITES = 1;
-    /** {@code allow-oom}: it runs when memory is short. */
+    /** Runs even if the node is out of memory. */
     public static final int ALLOW_OOM = 1 << 1;
-    /** {@code allow-stale}: it runs on a replica that has lost its master and serves nobody otherwise. */
+    /** Runs on a stale replica that otherwise rejects commands. */
     public static final int ALLOW_STALE = 1 << 2;
-    /** {@code no-cluster}: it runs only without a cluster. */
     public static final int NO_CLUSTER = 1 << 3;
-    /** {@code allow-cross-slot-keys}: it may meet keys of several slots. */
     public static final int ALLOW_CROSS_SLOT_KEYS = 1 << 4;
-    /** It has said nothing: the old rules hold, by which each of its calls is judged when it comes. */
+    /**
+     * The script has no shebang, so each of its commands is checked when it is called
+     * ({@code SCRIPT_FLAG_EVAL_COMPAT_MODE}).
+     */
     public static final int SILENT = 1 << 5;
 
     private static final String[] NAMES = {
@@ -24,7 +24,7 @@ public final class ScriptFlag {
 
     private ScriptFlag() {}
 
-    /** The flag of that name; 0 when there is none. */
+    /** Returns the flag with the given name, or 0. */
     public static int of(String name) {
         for (int i = 0; i < NAMES.length; i++) {
             if (NAMES[i].equals(name)) {
@@ -34,13 +34,13 @@ public final class ScriptFlag {
         return 0;
     }
 
-    /** The name of a flag; null for {@link #SILENT}. */
+    /** Returns the name of a flag, or null for {@link #SILENT}. */
     public static @Nullable String name(int flag) {
         int index = Integer.numberOfTrailingZeros(flag);
         return index < NAMES.length ? NAMES[index] : null;
     }
 
-    /** By which flags of commands a call is judged that runs a script with {@code flags}. */
+    /** Applies script flags to the command's flags, like {@code scriptFlagsToCmdFlags}. */
     public static int ofCommand(int flags, int own) {
         if ((flags & SILENT) != 0) {
             return own;

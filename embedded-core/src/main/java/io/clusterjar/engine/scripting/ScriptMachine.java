@@ -24,21 +24,21 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A machine for scripts with what Redis lets them see, none of which they can change. */
+/** A Lua state with the read-only globals that Redis provides to scripts or functions. */
 final class ScriptMachine {
     private static final Logger LOG = LazyLogger.of(ScriptMachine.class);
     private static final LuaString INDEX = LuaString.of("__index");
 
     final Lua lua = new Lua();
     private final LuaFunction toText;
-    /** What functions see through globals of their own, which are empty; null in a machine for scripts. */
+    /** The real globals of functions, reached through the metatable of an empty table. Null for scripts. */
     private final @Nullable LuaTable behind;
 
     /**
-     * A machine for the scripts of one node, or for its functions.
+     * Creates a state for a node's scripts or its functions.
      *
-     * @param math has the node's chance, which outlives the machine
-     * @param running the script that runs, or null
+     * @param math holds the node's random state, which outlives this object
+     * @param running supplies the running script, or null
      */
     ScriptMachine(Engine engine, MathLibrary math, Supplier<@Nullable Run> running, boolean forFunctions) {
         LuaTable globals = forFunctions ? new LuaTable() : lua.globals();
@@ -76,14 +76,14 @@ final class ScriptMachine {
         }
     }
 
-    /** Lets whoever asks {@code table} for what is not there hear an error. */
+    /** Makes reading a missing field of {@code table} raise an error. */
     static void knowsItsNames(LuaTable table) {
         LuaTable metatable = new LuaTable(0, 1);
         metatable.set(INDEX, (JavaFunction) ScriptMachine::missing);
         table.metatable(metatable);
     }
 
-    /** Lets functions see {@code others} instead of their globals until {@link #showGlobals}. */
+    /** Replaces the globals of functions until {@link #showGlobals} is called. */
     void show(LuaTable others) {
         LuaTable globals = lua.globals();
         LuaTable metatable = Objects.requireNonNull(globals.metatable());
@@ -92,12 +92,13 @@ final class ScriptMachine {
         protect(globals);
     }
 
-    /** Lets functions see their globals. */
     void showGlobals() {
         show(Objects.requireNonNull(behind));
     }
 
-    /** {@code pcall} gives the text of an error that is a table with one; of another table it gives that, too. */
+    /**
+     * Builds the results of a failed {@code pcall}. An error table with an {@code err} text is replaced by that text.
+     */
     private @Nullable Object[] caught(@Nullable Object error) {
         if (!(error instanceof LuaTable table)) {
             return new Object[] {false, error};
@@ -119,12 +120,12 @@ final class ScriptMachine {
         throw call.error("Script attempted to access nonexistent global variable '" + call.string(2) + "'");
     }
 
-    /** What {@code tostring} gives for a value. */
+    /** Returns the result of {@code tostring}. */
     LuaString text(Object value) {
         return (LuaString) Objects.requireNonNull(lua.callWhilePaused(toText, value)[0]);
     }
 
-    /** Makes a table and all that belongs to it unchangeable. */
+    /** Makes a table, its metatable and its nested tables read-only. */
     static void protect(LuaTable table) {
         if (table.isReadOnly()) {
             return;
@@ -141,8 +142,8 @@ final class ScriptMachine {
     }
 
     /**
-     * The machine has met an error that it does not know. That costs the script, and nobody else, for a machine holds
-     * nothing of the node's data. It stands in the log; gives what the client is told.
+     * Logs an unexpected interpreter error and returns the message for the client. Only the script fails, because the
+     * interpreter holds no node data.
      */
     static String failed(Engine engine, String script, RuntimeException error) {
         String problem = engine.log().prefix() + "Internal error in the Lua interpreter while running ";
@@ -150,7 +151,7 @@ final class ScriptMachine {
         return "Script stopped by an internal error. Check server logs.";
     }
 
-    /** What an error that ends a script becomes: a table that says where it happened. */
+    /** Converts an uncaught error to an error table with its source position. */
     LuaTable handled(@Nullable Object value, LuaError.@Nullable Place place) {
         LuaTable table;
         if (value instanceof LuaTable own && !own.isReadOnly()) {

@@ -40,7 +40,7 @@ final class ScriptPacing {
         this.processor = processor;
     }
 
-    /** Forgets the work so far, when a debugger resumes the script. */
+    /** Resets the measured work when the debugger resumes the script. */
     void restart() {
         workNs = 0;
     }
@@ -57,7 +57,7 @@ final class ScriptPacing {
         workNs += lastSliceNs;
     }
 
-    /** Releases the clock, because the script has ended or waits for its debugger. */
+    /** Releases the clock, because the script has ended or is stopped in the debugger. */
     void release() {
         processor.limitClockSpeed(false);
     }

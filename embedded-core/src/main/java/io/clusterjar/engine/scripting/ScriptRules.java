@@ -15,7 +15,7 @@ import io.clusterjar.protocol.Args;
 import io.clusterjar.slot.Slots;
 import org.jspecify.annotations.Nullable;
 
-/** What a script that runs may call, by what it has said of itself, what it has done, and how the node stands. */
+/** Checks each command of a running script against the script's flags, its earlier writes and the node's state. */
 final class ScriptRules {
     private static final int NO_SLOT = -1;
 
@@ -23,17 +23,13 @@ final class ScriptRules {
     private final Caller caller;
     private final InnerCalls calls;
     private final boolean readOnly;
-    /** Whether all keys have to be of one slot. */
+    /** True if all keys must hash to the same slot. */
     private final boolean oneSlot;
 
     private int slot = NO_SLOT;
     private boolean hasWritten;
 
-    /**
-     * The rules for one run.
-     *
-     * @param declared the request, whose keys say which slot the others have to be of
-     */
+    /** Creates the rules for one execution. The keys of the {@code declared} request determine the slot. */
     ScriptRules(Script script, boolean readOnly, Caller caller, Engine engine, Command command, Args declared) {
         this.script = script;
         this.caller = caller;
@@ -54,12 +50,12 @@ final class ScriptRules {
         return Slots.slotOf(args.buffer(), args.offset(word), args.length(word));
     }
 
-    /** Whether it has called a command that writes, so that it must not be ended in its midst. */
+    /** Returns true if the script has called a write command and can no longer be killed. */
     boolean hasWritten() {
         return hasWritten;
     }
 
-    /** Why {@code command} is not run, with its code; null when it may. */
+    /** Returns the error reply for a command that is not allowed, or null. */
     @Nullable
     String refuse(Command command, Args args) {
         if (command.has(CommandFlag.NOSCRIPT)
@@ -84,7 +80,7 @@ final class ScriptRules {
         return error;
     }
 
-    /** What is asked first, whatever the command does: whether the data are fresh, and whether the user may. */
+    /** Checks for a stale replica, then the ACL rules. */
     private @Nullable String judgeCaller(Command command, Args args) {
         if (calls.judge(Stage.STALENESS, caller, command, args) != null) {
             return "ERR Can not execute the command on a stale replica";
@@ -121,7 +117,7 @@ final class ScriptRules {
         return "ERR ACL failure in script: " + denial.text();
     }
 
-    /** A script that has begun to write goes on, whatever becomes of the node. */
+    /** Checks the node's state before the first write. Later writes are not checked, to keep the script atomic. */
     private @Nullable Refusal judgeFirstWrite(Command command, Args args) {
         for (Stage stage : new Stage[] {Stage.ROLE, Stage.DISK, Stage.LOG, Stage.REPLICAS, Stage.MEMORY}) {
             boolean excused = stage == Stage.MEMORY && script.has(ScriptFlag.ALLOW_OOM);
@@ -133,7 +129,7 @@ final class ScriptRules {
         return null;
     }
 
-    /** A script can't be sent to another node, so it hears of redirects in other words. */
+    /** Translates a cluster error or redirect, which a script cannot follow, to Redis' script error. */
     private static String inCluster(String refusal) {
         if (!refusal.startsWith("CLUSTERDOWN") || refusal.endsWith("not served")) {
             return "Script attempted to access a non local key in a cluster node";

@@ -24,21 +24,24 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs scripts and functions, one at a time. What takes long goes on in further turns, so that the other nodes of the
- * same loop live on; meanwhile a {@link BusyCheck} keeps clients of this node away.
+ * Runs scripts and functions, one at a time. A long script pauses and continues in later iterations, so that other
+ * nodes on the event loop keep running. Meanwhile {@link BusyCheck} blocks this node's clients.
  */
 final class ScriptRunner implements Watch, DebugSession.Script {
-    /** A script that was lent so much and got no more has filled the heap itself: its end makes room. */
+    /**
+     * A script that was denied memory after receiving this much has probably filled the heap itself, so its end frees
+     * memory.
+     */
     private static final long MUCH_BYTES = 16 << 20;
 
-    /** So long a paused script is hurried on for somebody who can't wait for his turn. */
+    /** Time limit of {@link #hurry}. */
     private static final long HURRY_NS = 2_000_000_000;
 
     private static final String KILLED = "Script killed by user with SCRIPT KILL...";
-    /** So long a debugged script runs before it is stopped, where no other limit is set. */
+    /** Time after which a debugged script is stopped if {@code busy-reply-threshold} is 0. */
     private static final long DEFAULT_THRESHOLD_MS = 5000;
 
-    /** Who makes the calls of a client's scripts. */
+    /** The caller that executes the commands of a client's scripts, attached to its connection. */
     private record Voice(Caller caller) {}
 
     private final Engine engine;
@@ -51,33 +54,31 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     private Timers.@Nullable Timer next;
     private @Nullable Command plain;
 
-    /** Runs the node's own scripts. */
+    /** Creates the node's own runner. */
     ScriptRunner(Engine engine) {
         this(engine, engine.innerCalls());
         engine.check(Check.Stage.BUSY, new BusyCheck(this));
     }
 
-    /** Runs a script beside them: nobody waits for its end. */
+    /** Creates a runner for a forked debug session, which does not block other clients. */
     ScriptRunner(Engine engine, Continuation continuation) {
         this.engine = engine;
         this.continuation = continuation;
         processor = engine.timers().processor();
     }
 
-    /** The script that runs, or null. */
     @Nullable
     Run current() {
         return current;
     }
 
-    /** Whether it goes on in another turn. */
     boolean isPaused() {
         return paused;
     }
 
-    // ---- running
+    // ---- Execution
 
-    /** Runs a script with what its machine sees already, or a function with its arguments. */
+    /** Runs a script, whose {@code KEYS} and {@code ARGV} are already set, or a function with the given arguments. */
     CallOutcome run(
             EngineCall call,
             ScriptMachine on,
@@ -96,7 +97,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         return call.reply().done();
     }
 
-    /** Runs a script of which {@code session} hears each line. */
+    /** Runs a script under a debug session. */
     CallOutcome debug(EngineCall call, ScriptMachine on, Script script, boolean readOnly, DebugSession session) {
         Run run = prepare(call, on, script, true, readOnly);
         run.session = session;
@@ -117,11 +118,11 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         caller.out().version(2);
         checkData(script, caller, call);
         machine = on;
-        on.lua.reset(); // nothing runs there, but an error may have left it in the midst of something
+        on.lua.reset(); // An earlier error may have left frames on the stack.
         ScriptRules rules = new ScriptRules(script, readOnly, caller, engine, call.command(), call.args());
         Execution execution = on.lua.start(script.function(), arguments);
         ScriptPacing pacing = new ScriptPacing(processor);
-        pacing.beginSlice(); // limits the speed of the clock before the start time is read
+        pacing.beginSlice(); // Limits the clock speed before the start time is read.
         long nowNs = engine.clock().monotonicNs();
         Run run = new Run(script, isEval, caller, rules, execution, pacing, call.mayWait(), nowNs);
         current = run;
@@ -142,7 +143,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
 
     private void proceedSoon(Run run) {
         if (next != null) {
-            next.cancel(); // it has gone on before its time
+            next.cancel(); // The previous slice ran ahead of its timer.
         }
         long ageMs = ageMs(run);
         long delayMs = run.killed ? 0 : run.pacing.delayMs(ageMs);
@@ -175,9 +176,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         }
     }
 
-    /**
-     * A script that has said nothing of itself runs where its data are fresh enough for commands that have not, either.
-     */
+    /** Rejects a script without a shebang on a stale replica, using the same check as for {@code GET}. */
     private void checkData(Script script, Caller caller, EngineCall call) {
         Command any = plain;
         if (any == null) {
@@ -202,7 +201,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         return client.attach(Voice.class, () -> new Voice(call.caller().within(out)));
     }
 
-    /** Lets it run until it ends or pauses; whether it has ended. */
+    /** Runs the script until it ends or pauses. Returns true if it ended. */
     private boolean proceed(Run run, ScriptMachine on) {
         boolean ended = true;
         try {
@@ -217,12 +216,12 @@ final class ScriptRunner implements Watch, DebugSession.Script {
             LuaError.Place place = on.lua.place();
             on.lua.reset();
             run.error = on.handled(RedisError.of(String.valueOf(stopped.getMessage())), place);
-        } catch (OutOfMemoryError full) { // the script could not even be told, so all that it holds is let go
+        } catch (OutOfMemoryError full) { // No Lua error could be raised, so release all of the script's memory.
             on.lua.reset();
             run.error = on.handled(RedisError.of("not enough memory"), null);
         } catch (RuntimeException unforeseen) {
             if (run.isInNode) {
-                throw unforeseen; // the data may be half changed, or a test has killed the node
+                throw unforeseen; // The data may be inconsistent, or a test has killed the node.
             }
             LuaError.Place place = on.lua.place();
             on.lua.reset();
@@ -241,7 +240,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         return ended;
     }
 
-    // ---- going on in another turn
+    // ---- Continuation in later iterations
 
     private void proceed() {
         Run run = current;
@@ -288,15 +287,15 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         }
     }
 
-    // ---- for those who can't wait as clients do
+    // ---- Support for in-process callers, which cannot be blocked
 
-    /** Whether others have to wait for it, who are not told yet that it takes too long. */
+    /** Returns true if a paused script is deferring other clients and is not yet busy. */
     boolean keepsWaiting() {
         Run run = current;
         return paused && run != null && !run.isSlow && run.session == null && engine.running() == null;
     }
 
-    /** Lets it go on until nobody has to wait for it, or that takes too long. */
+    /** Runs slices of a paused script until it ends, becomes busy or stuck, or the time limit passes. */
     void hurry() {
         Run run = current;
         if (run != null) {
@@ -307,7 +306,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         }
     }
 
-    // ---- under a debugger
+    // ---- Debugging
 
     @Override
     public void goOn() {
@@ -334,7 +333,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         }
     }
 
-    /** The client is gone that debugs: what would leave nothing behind ends here, else it runs to its end. */
+    /** Handles a debugging client's disconnect. A forked script is discarded; a synchronous one runs to its end. */
     private void leave(Run run, DebugSession session) {
         if (current != run) {
             return;
@@ -346,7 +345,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         }
     }
 
-    /** Whether a debugged script is stopped here, where no line begins. */
+    /** Returns true if a debugged script must stop here, in the middle of a line. */
     private boolean isInterrupted(Run run, DebugSession session) {
         session.goesOn();
         boolean tooLong = exceeds(run, thresholdMs() > 0 ? thresholdMs() : DEFAULT_THRESHOLD_MS);
@@ -359,7 +358,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         return false;
     }
 
-    /** {@code SCRIPT KILL} and {@code FUNCTION KILL}. */
+    /** Implements {@code SCRIPT KILL} and {@code FUNCTION KILL}. */
     void kill(boolean isEval) {
         Run run = current;
         if (run == null || !paused) {
@@ -376,8 +375,8 @@ final class ScriptRunner implements Watch, DebugSession.Script {
     }
 
     /**
-     * Lets what is paused run to its end now, if that comes in time. What has changed nothing is stopped, and what a debugger
-     * holds stays where it is.
+     * Runs a paused script to its end, within a time limit. A script without writes is killed, and a debugged one is
+     * left stopped.
      */
     void finish() {
         long endNs = processor.realNs() + ScriptPacing.UNPAUSED_LIMIT_NS;
@@ -390,7 +389,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         }
     }
 
-    /** Ends what runs, whatever it has done, for the node begins anew. */
+    /** Aborts the running script, even after writes, because the node is being reset. */
     void abandon() {
         Run run = current;
         if (run != null) {
@@ -403,7 +402,7 @@ final class ScriptRunner implements Watch, DebugSession.Script {
         }
     }
 
-    // ---- watching
+    // ---- Interpreter hook
 
     @Override
     public boolean pauses(boolean possible) {

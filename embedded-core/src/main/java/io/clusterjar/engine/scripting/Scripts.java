@@ -12,7 +12,7 @@ import io.clusterjar.lua.value.LuaTable;
 import io.clusterjar.protocol.Args;
 import org.jspecify.annotations.Nullable;
 
-/** The scripts of one node: those that it has compiled, and the machine that runs them, made for the first. */
+/** The scripting support of one node: the script cache, functions, the debugger and a lazily created Lua state. */
 public final class Scripts {
     private static final LuaString CHUNK = LuaString.of("@user_script");
 
@@ -28,7 +28,7 @@ public final class Scripts {
     private final Debugger debugger;
     private @Nullable ScriptMachine machine;
 
-    /** Teaches {@code engine} to run scripts; once for each engine. */
+    /** Registers the scripting commands. Create one instance per engine. */
     public Scripts(Engine engine) {
         this.engine = engine;
         runner = new ScriptRunner(engine);
@@ -60,29 +60,29 @@ public final class Scripts {
         return made;
     }
 
-    /** Forgets all scripts, and whatever they have left in the machine. */
+    /** Clears the script cache and discards the Lua state. */
     void flush() {
         cache.clear();
         machine = null;
         count();
     }
 
-    /** Whether a script goes on in another turn that clients wait for, before they are told that it takes too long. */
+    /** Returns true if a paused script is deferring other clients and is not yet busy. */
     public boolean keepWaiting() {
         return runner.keepsWaiting();
     }
 
-    /** Lets such a script go on now, for a second at most, for somebody who can't wait for his turn. */
+    /** Continues such a script for up to two seconds, for a caller that cannot be blocked. */
     public void hurry() {
         runner.hurry();
     }
 
-    /** Lets a script end that goes on in another turn, for the node is about to: within seconds, or not at all. */
+    /** Finishes a paused script before shutdown. Gives up after a few seconds. */
     public void finish() {
         runner.finish();
     }
 
-    /** Forgets everything, for a node that begins anew. */
+    /** Aborts running scripts and deletes all scripts and functions. */
     public void beginAnew() {
         debugger.beginAnew();
         runner.abandon();
@@ -95,10 +95,10 @@ public final class Scripts {
         engine.stats().scriptBytes = cache.sizeBytes();
     }
 
-    /** By which flags a request is judged that runs a script, named or sent by its first word. */
+    /** Returns the effective command flags for the script whose source or SHA-1 is argument 1. */
     int flags(Args args, boolean named, int own) {
         if (args.count() < 2) {
-            return own; // it will be refused
+            return own; // The arity check rejects it.
         }
         Script script = named ? cache.named(args, 1) : cache.recent(args, 1);
         if (script != null) {
@@ -111,7 +111,7 @@ public final class Scripts {
                     Shebang.of(args.buffer(), args.offset(1), args.length(1)).flags();
             return ScriptFlag.ofCommand(flags, own);
         } catch (CommandError e) {
-            return own; // it will be said when it runs
+            return own; // The error is reported when the command runs.
         }
     }
 
@@ -126,7 +126,7 @@ public final class Scripts {
             }
             return debugger.begin(call, readOnly);
         }
-        keyCount(call.args()); // first, for a wrong one is told before the script is looked at
+        keyCount(call.args()); // An invalid key count is reported before the script is looked up.
         Script script = named ? cache.named(call.args(), 1) : cache.recent(call.args(), 1);
         if (script == null) {
             if (named) {
@@ -143,7 +143,7 @@ public final class Scripts {
         return new CommandError("NOSCRIPT No matching script. Please use EVAL.");
     }
 
-    /** Lets scripts see the keys and the other words of a request. */
+    /** Sets the {@code KEYS} and {@code ARGV} globals. */
     static void passWords(ScriptMachine machine, Args args) {
         int keys = keyCount(args);
         LuaTable globals = machine.lua.globals();
@@ -151,7 +151,7 @@ public final class Scripts {
         globals.set(ARGV, words(args, FIRST_KEY + keys, args.count() - FIRST_KEY - keys));
     }
 
-    /** How many of the words after the second are keys. */
+    /** Parses and validates {@code numkeys}. */
     static int keyCount(Args args) {
         long count = Words.integer(args, 2);
         if (count > args.count() - FIRST_KEY) {
@@ -162,7 +162,6 @@ public final class Scripts {
         return (int) count;
     }
 
-    /** Words of a request as a table. */
     static LuaTable words(Args args, int from, int count) {
         LuaTable table = new LuaTable(count, 0);
         for (int i = 0; i < count; i++) {
@@ -171,7 +170,7 @@ public final class Scripts {
         return table;
     }
 
-    /** Compiles the script that is word {@code word}, unless it is known. */
+    /** Compiles and caches the script in an argument, unless it is already cached. */
     Script load(Args args, int word) {
         byte[] source = args.copy(word);
         Script script = cache.named(Sha1.hex(source, 0, source.length));

@@ -4,8 +4,8 @@ import io.clusterjar.base.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * The names of scripts: SHA-1 in 40 hexadecimal digits. Java's own would first load the platform's providers of
- * security, which takes longer than all else that a first script needs.
+ * SHA-1 for script digests. {@code MessageDigest} would load the security providers, which takes longer than everything
+ * else in a first script call.
  */
 final class Sha1 {
     private static final int BLOCK_BYTES = 64;

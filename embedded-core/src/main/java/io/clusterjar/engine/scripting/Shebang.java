@@ -7,16 +7,16 @@ import io.clusterjar.protocol.ProtocolError;
 import java.util.Arrays;
 
 /**
- * The first line of a script, as in {@code #!lua flags=no-writes}, if it has one.
+ * The optional first line of a script, as in {@code #!lua flags=no-writes}.
  *
- * @param flags bits of {@link ScriptFlag}
- * @param lengthBytes its length, without the line's end, so that the lines after it keep their numbers
+ * @param flags {@link ScriptFlag} bits
+ * @param lengthBytes the length without the line break, so that later lines keep their numbers
  */
 record Shebang(int flags, int lengthBytes) {
     private static final Shebang NONE = new Shebang(ScriptFlag.SILENT, 0);
     private static final String FLAGS = "flags=";
 
-    /** Reads it; {@link CommandError} when it says what is not known. */
+    /** Parses the shebang. Throws {@link CommandError} for an unknown engine, option or flag. */
     static Shebang of(byte[] source, int offset, int length) {
         if (length < 2 || source[offset] != '#' || source[offset + 1] != '!') {
             return NONE;
@@ -66,7 +66,7 @@ record Shebang(int flags, int lengthBytes) {
         return flags;
     }
 
-    /** The script without it. */
+    /** Returns the source without the shebang. */
     byte[] rest(byte[] source) {
         return lengthBytes == 0 ? source : Arrays.copyOfRange(source, lengthBytes, source.length);
     }

@@ -9,11 +9,10 @@ import io.clusterjar.lua.value.NumberText;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Shows values of Lua, one char a byte, as Redis' debugger does. */
+/** Formats Lua values as Latin-1 text, like Redis' debugger. */
 final class ValueText {
-    /** Tables within tables are shown so deep. */
     private static final int MAX_DEPTH = 10;
-    /** What is longer is shown no further: a table that holds itself several times would have no end. */
+    /** Output limit. A table that contains itself several times would otherwise produce enormous output. */
     private static final int MAX_LENGTH = 1 << 24;
 
     private static final int PRECISION = 6;
@@ -21,11 +20,6 @@ final class ValueText {
     private final Function<Object, LuaString> names;
     private final StringBuilder text;
 
-    /**
-     * Adds to a text.
-     *
-     * @param names what {@code tostring} gives for a function
-     */
     ValueText(StringBuilder text, Function<Object, LuaString> names) {
         this.text = text;
         this.names = names;
@@ -52,14 +46,14 @@ final class ValueText {
         } else if (value == null || value instanceof Boolean) {
             text.append(value == null ? "nil" : value);
         } else {
-            String name = names.apply(value).toString(); // function: 0x1234
+            String name = names.apply(value).toString(); // For example "function: 0x1234".
             String type = LuaType.of(value).toString();
             text.append('"').append(type).append('@').append(name.substring(name.lastIndexOf(' ') + 1));
             text.append('"');
         }
     }
 
-    /** As C's {@code %g}. */
+    /** Formats like C's {@code %g}. */
     private void add(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number) || number == 0) {
             text.append(LuaNumbers.text(number));

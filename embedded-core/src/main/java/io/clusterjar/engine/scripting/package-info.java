@@ -1,6 +1,8 @@
 /**
- * Scripts: {@code EVAL} and its kin, {@code SCRIPT}, and what functions will need of them. Knows Lua only as a machine
- * that runs, pauses and stops, and commands only as calls within a call.
+ * Lua scripts and functions: {@code EVAL}, {@code SCRIPT}, {@code FCALL}, {@code FUNCTION} and the debugger.
+ * {@link Scripts} is the entry point, {@link ScriptRunner} executes scripts, {@link RedisLibrary} is their
+ * {@code redis} table and {@link ScriptRules} restricts their commands. Must not depend on the Lua compiler's internals
+ * or on command handlers.
  */
 @NullMarked
 package io.clusterjar.engine.scripting;
