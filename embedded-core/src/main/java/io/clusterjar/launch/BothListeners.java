@@ -2,13 +2,13 @@ package io.clusterjar.launch;
 
 import java.util.List;
 
-/** Two that hear the same, one after the other. */
+/** Forwards each event to two listeners in order. */
 record BothListeners(DeploymentListener first, DeploymentListener second) implements DeploymentListener {
     static DeploymentListener of(DeploymentListener first, DeploymentListener second) {
         return first == NONE ? second : second == NONE ? first : new BothListeners(first, second);
     }
 
-    /** The same without those that are gone. */
+    /** Returns {@code all} without its expired listeners. */
     static DeploymentListener left(DeploymentListener all) {
         if (all instanceof BothListeners both) {
             return of(left(both.first), left(both.second));

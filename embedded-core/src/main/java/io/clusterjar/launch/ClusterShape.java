@@ -8,26 +8,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many nodes a new cluster has, and who is what.
+ * The topology of a new cluster.
  *
- * @param masters masters, which are the first nodes
- * @param replicasPerMaster replicas of each
- * @param joined whether they know each other from the beginning; else each is a master without slots
+ * @param masters the number of masters, which are the first nodes
+ * @param joined true to start as a formed cluster; false to start each node alone and without slots
  */
 public record ClusterShape(int masters, int replicasPerMaster, boolean joined) implements Formation {
-    /** Nodes that are joined. */
     public ClusterShape(int masters, int replicasPerMaster) {
         this(masters, replicasPerMaster, true);
     }
 
-    /** How many nodes in all. */
     public int nodes() {
         return masters * (1 + replicasPerMaster);
     }
 
-    /**
-     * Joins nodes that have not started yet to a cluster, in the state that {@code redis-cli --cluster create} ends in.
-     */
+    /** Puts unstarted nodes into the state that {@code redis-cli --cluster create} leaves. */
     @Override
     public void form(List<Member> members) {
         if (!joined) {
@@ -116,7 +111,7 @@ public record ClusterShape(int masters, int replicasPerMaster, boolean joined) i
         }
     }
 
-    /** Nodes that have a nodes.conf go on with it. */
+    /** Keeps the {@code nodes.conf} of nodes that have one. */
     @Override
     public boolean formAgain(List<Member> members, DeploymentRecord before) {
         boolean hasReplicas = members.stream().anyMatch(member -> !member.node().isMaster());

@@ -51,7 +51,7 @@ public final class DelayedStarts {
         }
     }
 
-    /** Waits until a node has started. Returns at once if only the caller can let time pass. */
+    /** Waits until a node has started. Returns immediately if only the caller can advance the clock. */
     public void await(Member member) {
         if (world.mayWait() && !world.query(() -> needsNoWait(member))) {
             world.await(() -> needsNoWait(member), MAX_WAIT, Duration.ZERO);
@@ -75,7 +75,7 @@ public final class DelayedStarts {
         return finished;
     }
 
-    /** Lets the shortest delay among {@code members} pass, while the whole deployment starts. */
+    /** Waits for the shortest delay among {@code nodes}, while the deployment starts. */
     void sleepWhileDelayed(List<Member> members) {
         long waitMs = world.query(() -> members.stream()
                 .filter(Member::isLoading)

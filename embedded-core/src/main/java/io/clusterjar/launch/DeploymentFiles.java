@@ -13,9 +13,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link DeploymentRecord} of a deployment in its directory, always as things stand: the JVM may end without
- * a word. {@code deployment.conf} tells what was asked for, and in a second line who is there, when some have come or left
- * since; where nodes forget their part, {@code node-1.conf} and so on tell it. Each of these is written by who has the node in hand, so that no node waits for another.
+ * Persists a {@link DeploymentRecord} after every change, because the JVM may exit at any time.
+ *
+ * <p>{@code deployment.conf} holds the topology's description, and a second line with the node indexes if nodes were
+ * added or removed. If nodes do not persist their own roles, {@code node-1.conf} and so on hold them. Each role file is
+ * written by the thread that runs its node, so nodes never wait for each other.
  */
 final class DeploymentFiles {
     private static final String TITLE = "deployment.conf";
@@ -25,12 +27,12 @@ final class DeploymentFiles {
     private final Roster roster;
     private final Formation formation;
     private final DeploymentRecord before;
-    /** What {@code deployment.conf} says. */
+    /** The current content of {@code deployment.conf}. */
     private String written = "";
-    /** Whether the files are of this deployment, and no longer of the one before. */
+    /** True once the files describe this deployment instead of the previous one. */
     private boolean begun;
 
-    /** The files of those in {@code roster} on {@code disk}, which stays open until {@link #close}. */
+    /** Reads the previous record. Takes ownership of {@code disk}. */
     DeploymentFiles(Disk disk, Roster roster, Formation formation) {
         this.disk = disk;
         this.roster = roster;
@@ -74,12 +76,12 @@ final class DeploymentFiles {
         disk.replace(name, (text + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What they said at first. */
+    /** Returns the record found at start-up. */
     DeploymentRecord before() {
         return before;
     }
 
-    /** All nodes have begun: who was here before has no part any more. */
+    /** Deletes obsolete role files and writes the membership. Called once all nodes have started. */
     void begin() {
         begun = true;
         int former = before.parts().size();
@@ -89,7 +91,7 @@ final class DeploymentFiles {
         noteWhoIsThere();
     }
 
-    /** Somebody has come or left for good. */
+    /** Rewrites {@code deployment.conf} if the membership has changed. */
     void noteWhoIsThere() {
         String text = formation.title();
         if (!formation.mustRememberRoles() && !roster.isAsAtFirst()) {
@@ -103,7 +105,7 @@ final class DeploymentFiles {
         }
     }
 
-    /** A node has no process any more, though the deployment goes on. */
+    /** Records that a node is down. */
     void ended(Member member) {
         Part part = member.notedPart();
         if (part != null) {
@@ -118,7 +120,10 @@ final class DeploymentFiles {
         member.notedPart(part);
     }
 
-    /** What the file of {@code member} says; to write the same again would take the disk longer than the node to open. */
+    /**
+     * Returns the role in the node's file. Skipping an identical write matters, because it takes longer than a node's
+     * start.
+     */
     private @Nullable Part written(Member member) {
         Part noted = member.notedPart();
         boolean asBefore =
@@ -130,7 +135,7 @@ final class DeploymentFiles {
         disk.close();
     }
 
-    /** Sees besides what {@code watch} sees whom the node follows, if that is to be remembered. */
+    /** Adds role persistence to {@code monitor}, if the topology needs it. */
     Watch watch(Member member, RedisNode node, Watch watch) {
         return formation.mustRememberRoles() ? new PartWatch(member, node, watch) : watch;
     }

@@ -2,57 +2,48 @@ package io.clusterjar.launch;
 
 import java.util.List;
 
-/** Hears what happens in the nodes of a deployment. Called on the nodes' loops, or at a safepoint; must not wait. */
+/** Receives the events of a deployment's nodes. Called on the nodes' loops or at a safepoint, and must not block. */
 public interface DeploymentListener {
-    /** Hears nothing. */
     DeploymentListener NONE = new DeploymentListener() {};
 
-    /**
-     * The state of {@code node} as a member of its cluster may have changed: role, epochs, slots, vote, flags, or its
-     * life.
-     */
+    /** Called when a node's role, epochs, slots, vote, flags or process state may have changed. */
     default void onChange(String node) {}
 
-    /**
-     * Something happened that has a name.
-     *
-     * @param node where
-     * @param event in lower case with hyphens, such as {@code vote-denied-stale-epoch}
-     */
+    /** Called for a named event, such as {@code vote-denied-stale-epoch}. */
     default void onEvent(String node, String event) {}
 
-    /** The master {@code voter} gave its vote to the replica of that id, and wrote it down. */
+    /** Called when a master has granted and persisted a vote. */
     default void onVote(String voter, String candidateId, long epoch) {}
 
-    /** The replica {@code node} asks for votes, after it gave way to {@code rank} siblings. */
+    /** Called when a replica requests votes. {@code rank} is its position among its master's replicas. */
     default void onElectionStarted(String node, long epoch, int rank) {}
 
-    /** The replica {@code node} counted enough votes, and is going to be a master. */
+    /** Called when a replica has won an election, before its promotion. */
     default void onElected(String node, long epoch, int votes) {}
 
-    /** The sentinel {@code node} gave its vote for the failover of {@code master}, and wrote it down. */
+    /** Called when a sentinel has granted and persisted a vote for the failover of {@code master}. */
     default void onLeaderVote(String node, String master, String leaderId, long epoch) {}
 
-    /** The sentinel {@code node} leads the failover of {@code master}; {@code forced} when nobody was asked. */
+    /** Called when a sentinel leads a failover. {@code forced} is true if there was no election. */
     default void onLeader(String node, String master, long epoch, boolean forced) {}
 
-    /** The replica at {@code address} that the sentinel {@code node} chose is a master now. */
+    /** Called when the replica that a sentinel selected has become a master. */
     default void onPromoted(String node, String master, String address, long epoch) {}
 
-    /** The sentinel {@code node} takes {@code address} for the master from now on. */
+    /** Called when a sentinel switches to a new master address. */
     default void onMasterSwitched(String node, String master, String address, long epoch) {}
 
-    /** The sentinel {@code node} told {@code message} to all who listen for {@code event}. */
+    /** Called when a sentinel publishes an event. */
     default void onSentinelEvent(String node, String event, String message) {}
 
-    /** The sentinel {@code node} runs a script, or would: its path and arguments. */
+    /** Called with the path and arguments of a sentinel's script, even if script execution is disabled. */
     default void onScript(String node, List<String> words) {}
 
-    /** Whether nobody is left who would hear it; then it is let go. */
+    /** Returns true if this listener is no longer needed and can be removed. */
     default boolean isGone() {
         return false;
     }
 
-    /** A node failed of itself, by an exception that nobody expected, and is stopped. */
+    /** Called when an unexpected exception has stopped a node. */
     default void onFailure(String node, Throwable failure) {}
 }

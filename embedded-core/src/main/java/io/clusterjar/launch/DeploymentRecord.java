@@ -4,27 +4,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a directory says of the deployment that has its files there, where the files of the nodes do not.
+ * The metadata that a previous deployment left in its directory, in addition to the nodes' own files.
  *
- * @param directory where it was found
- * @param title {@link Formation#title} of the deployment; empty when the directory says nothing
- * @param present the places that had a node, from 0; empty when they are those that the title tells
- * @param parts the part of each node, in the order of their places; empty when they remember it themselves
+ * @param title its {@link Formation#title}, or empty if there is no record
+ * @param present the indexes of its nodes, or empty if the membership never changed
+ * @param parts the role of each node by index, or empty if nodes persist their own roles
  */
 public record DeploymentRecord(String directory, String title, List<Integer> present, List<Part> parts) {
-    /** Keeps copies of the lists. */
     public DeploymentRecord {
         present = List.copyOf(present);
         parts = List.copyOf(parts);
     }
 
     /**
-     * The part of a node.
+     * The persisted role of a node.
      *
-     * @param master the name of the place that it follows, or the address where that is elsewhere; null for a master
-     * @param steppedBack whether it was a master, and the one that it follows had not taken its part yet
-     * @param down whether it had no process
-     * @param address where it was, as {@code host:port}; empty where nobody has to know
+     * @param master the master's node name, or its address if it is external; null for a master
+     * @param steppedBack true if {@code FAILOVER} had demoted the node, but had not yet promoted its target
+     * @param down true if the node was not running
+     * @param address the node's {@code host:port}, or empty if it is not needed
      */
     public record Part(@Nullable String master, boolean steppedBack, boolean down, String address) {
         private static final String FOLLOWS = "replicaof ";
@@ -60,17 +58,15 @@ public record DeploymentRecord(String directory, String title, List<Integer> pre
         }
     }
 
-    /** Whether the directory says nothing. */
     boolean isEmpty() {
         return title.isEmpty();
     }
 
-    /** That {@code wanted} cannot be made of what is in the directory. */
+    /** Returns the exception for a requested topology that does not match the directory. */
     IllegalArgumentException refusal(String wanted) {
         return refusal(title, wanted);
     }
 
-    /** That {@code wanted} cannot be made of {@code found}, which is in the directory. */
     IllegalArgumentException refusal(String found, String wanted) {
         return new IllegalArgumentException("directory=" + directory + " contains " + found
                 + ", but the builder requests " + wanted + ". Configure the same topology or use another directory");

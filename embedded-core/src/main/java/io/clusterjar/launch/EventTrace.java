@@ -14,11 +14,11 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Turns what happens to a node or a sentinel into events of the deployment's timeline; texts go to the log. */
+/** Forwards the events of a node or sentinel to the timeline and the listener, and its log lines to the logger. */
 final class EventTrace implements ResidentTrace {
     private static final Logger LOG = LazyLogger.of("io.clusterjar.node");
 
-    /** Made when it is needed: few clusters see a manual fail-over. */
+    /** Compiles the pattern lazily, because manual failovers are rare. */
     private static final class NodeIds {
         static final Pattern PATTERN = Pattern.compile("[0-9a-f]{40}");
     }

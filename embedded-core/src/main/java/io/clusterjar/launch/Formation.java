@@ -3,71 +3,69 @@ package io.clusterjar.launch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How the nodes of a deployment come together. All is done at a safepoint, before any of them has started. */
+/**
+ * Sets up the cluster or replication topology of a deployment's nodes. All methods are called at a safepoint, except
+ * {@link #requireFits}.
+ */
 @FunctionalInterface
 public interface Formation {
-    /** Joins nodes as for the first time. */
+    /** Configures unstarted nodes as a new deployment. */
     void form(List<Member> members);
 
     /**
-     * Looks whether this can be made of what an earlier deployment has left in a directory, where nothing is written
-     * before.
+     * Checks that a previous deployment's directory matches this topology. Called before anything is written.
      *
-     * @throws IllegalArgumentException when it cannot
+     * @throws IllegalArgumentException if it does not
      */
     default void requireFits(DeploymentRecord before) {}
 
     /**
-     * Joins nodes that keep their files in a directory, where an earlier deployment may have left some: then they stand
-     * to each other as they did at its end.
+     * Configures unstarted nodes in a directory, restoring the roles of any previous deployment.
      *
-     * @param before what the directory says of that deployment
-     * @return whether clients will find all that was asked for; else something was missing already at the end
-     * @throws IllegalArgumentException when what was asked for cannot be made of what the nodes remember; that stays
-     *     as it is
+     * @return true if the topology is complete; false if the previous deployment ended degraded
+     * @throws IllegalArgumentException if the persisted state does not match; it is left unchanged
      */
     default boolean formAgain(List<Member> members, DeploymentRecord before) {
         form(members);
         return makesWhole();
     }
 
-    /** Whether clients find all that was asked for once the nodes are joined; else they do the rest themselves. */
+    /** Returns true if {@link #form} yields a complete topology, and false if the user has to complete it. */
     default boolean makesWhole() {
         return true;
     }
 
     /**
-     * Lets one more join those who are there, as the deployment goes on. It has not started yet. By default it stays on
-     * its own.
+     * Adds an unstarted node to a running deployment. By default, it stays on its own.
      *
-     * @param present all others, some of whom may be down
-     * @param master whom it is to replicate; null for a master
-     * @throws IllegalStateException when nobody is there whom it could join
+     * @param present all other nodes, including stopped ones
+     * @param master the node to replicate from, or null for a master
+     * @throws IllegalStateException if there is no running node to join
      */
     default void join(List<Member> present, Member newcomer, @Nullable Member master) {}
 
     /** Connects the other nodes to a node that has {@link #join joined} and started. */
     default void connect(List<Member> present) {}
 
-    /** Lets those who stay forget one who has left and is down, as the deployment goes on. */
+    /** Makes the remaining nodes forget a removed node. */
     default void leave(List<Member> staying, Member gone) {}
 
-    /** What was asked for, in words; the same for no other formation. */
+    /** Returns a description that identifies this topology. */
     default String title() {
         return "";
     }
 
-    /** Whether each life of a node begins in the role that the last one had, as with a redis.conf that is rewritten. */
+    /** Returns true if a restarted node keeps its last role, as after {@code CONFIG REWRITE}. */
     default boolean rewritesRoles() {
         return false;
     }
 
-    /** Whether the nodes forget whom they follow, so that the deployment has to remember it. */
+    /** Returns true if the deployment must persist the roles, because the nodes do not. */
     default boolean mustRememberRoles() {
         return false;
     }
 
-    /** Whether it has to remember with the roles where the nodes were, for others know them by that. */
+    /** Returns true if the deployment must also persist the nodes' addresses. */
     default boolean mustRememberAddresses() {
         return false;
     }

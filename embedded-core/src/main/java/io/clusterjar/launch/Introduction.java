@@ -11,37 +11,34 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a client has told its node that holds for all that it asks later: who it is, its database, its protocol, its name.
- * By another connection it has to say that again, or the same commands would mean something else. A transaction cannot be
- * told again: it belongs to one connection. Used by one thread.
+ * The connection state of an in-process client: user, database, protocol and name. A new connection replays the
+ * commands that set it. A transaction cannot be replayed. Confined to one thread.
  */
 final class Introduction {
     private static final byte[][] NOTHING = {};
 
-    /** By what it is about; what was said last stands last. */
+    /** The last command for each setting, in execution order. */
     private final Map<String, byte[][]> told = new LinkedHashMap<>();
-    /** What the node has queued for {@code EXEC}; {@link #NOTHING} for what tells nothing. */
+    /** The commands queued for {@code EXEC}, with {@link #NOTHING} for those that change no connection state. */
     private final List<byte[][]> queued = new ArrayList<>();
 
     private boolean inTransaction;
 
-    /** Whether what comes next belongs to what came before, as in a transaction. */
     boolean isInTransaction() {
         return inTransaction;
     }
 
-    /** The transaction is over, and nothing of it was done. */
     void forgetTransaction() {
         inTransaction = false;
         queued.clear();
     }
 
-    /** What is to be said by a new connection, in this order. */
+    /** Returns the commands that a new connection must replay, in order. */
     Collection<byte[][]> requests() {
         return told.values();
     }
 
-    /** The node has answered a request that has an effect, or one of a transaction. */
+    /** Records the reply to a command that has an effect or is part of a transaction. */
     void answered(Effect effect, byte[][] words, RespValue reply) {
         boolean tells = effect == Effect.CHANGES || effect == Effect.MARKS;
         if (reply instanceof RespValue.Status status && status.text().equals("QUEUED")) {
@@ -73,23 +70,23 @@ final class Introduction {
             case "readonly", "readwrite" -> tell("readonly", words);
             case "client" -> tell(allButLast(words), words);
             case "hello" -> greet(words);
-            default -> {} // ASKING is over with the next request
+            default -> {} // ASKING applies only to the next request
         }
     }
 
-    /** {@code client setname}, {@code client setinfo lib-name}. */
+    /** Returns a setting's key, such as {@code client setname} or {@code client setinfo lib-name}. */
     private static String allButLast(byte[][] words) {
         return Arrays.stream(words, 0, words.length - 1).map(Requests::lower).collect(Collectors.joining(" "));
     }
 
-    /** Each thing that it says is kept by itself, for the next {@code HELLO} may say only some of them. */
+    /** Records each option of {@code HELLO} separately, because a later one may omit some. */
     private void greet(byte[][] words) {
         if (words.length < 2) {
             return;
         }
         for (int i = 2; i + 1 < words.length; i += 2) {
             if (!Requests.lower(words[i]).equals("auth")) {
-                // not by CLIENT SETNAME, which its user may not be allowed
+                // Replay with HELLO, because the user may lack permission for CLIENT SETNAME.
                 tell("client setname", words[0], words[1], words[i], words[i + 1]);
             } else if (i + 2 < words.length) {
                 tell("auth", words[i], words[i + 1], words[i + 2]);

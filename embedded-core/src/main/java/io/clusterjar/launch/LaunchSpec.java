@@ -9,15 +9,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to launch. Never changed: whoever starts it copies its parameters.
+ * The immutable description of a deployment to start. Each node gets a copy of its configuration.
  *
- * @param name what threads and messages call it
- * @param places the places of its nodes, in the order in which these are started
- * @param disks where nodes keep their files
- * @param seed seed of all chance, or null to draw one
- * @param eventLoops threads that carry the nodes
- * @param journal whether requests are written down from the beginning
- * @param openBus whether nodes of other processes can join the cluster
+ * @param name used in thread names and messages
+ * @param places the nodes, in start order
+ * @param seed the random seed, or null to generate one
+ * @param journal true to record requests from the start
+ * @param openBus true to let external nodes join the cluster
  */
 public record LaunchSpec(
         String name,
@@ -27,17 +25,15 @@ public record LaunchSpec(
         int eventLoops,
         boolean journal,
         boolean openBus) {
-    /** Keeps a copy of the list. */
     public LaunchSpec {
         places = List.copyOf(places);
     }
 
-    /** Without a journal, and among themselves. */
     public LaunchSpec(String name, List<Place> places, Disks disks, @Nullable Long seed, int eventLoops) {
         this(name, places, disks, seed, eventLoops, false, false);
     }
 
-    /** The places of as many Redis nodes as there are ports, all with the same parameters. */
+    /** Defines one Redis node per port, all with the same configuration. */
     public static List<Place> alike(ServerConfig config, int... ports) {
         List<Place> places = new ArrayList<>(ports.length);
         for (int port : ports) {
@@ -46,7 +42,7 @@ public record LaunchSpec(
         return places;
     }
 
-    /** The same with other parameters: {@code change} gets a copy of each place's. */
+    /** Returns a copy in which {@code change} has been applied to each node's configuration. */
     public LaunchSpec with(Consumer<ServerConfig> change) {
         List<Place> changed = new ArrayList<>(places.size());
         for (Place place : places) {
@@ -57,7 +53,7 @@ public record LaunchSpec(
         return new LaunchSpec(name, changed, disks, seed, eventLoops, journal, openBus);
     }
 
-    /** The same with another number of Redis nodes, all as the first one, and all on ports that are free. */
+    /** Returns a copy with this number of Redis nodes, configured like the first. All nodes use free ports. */
     public LaunchSpec onFreePorts(int nodes) {
         List<Place> all = alike(parametersOfOthers(), new int[nodes]);
         places.stream()
@@ -67,14 +63,13 @@ public record LaunchSpec(
         return new LaunchSpec(name, all, disks, seed, eventLoops, journal, openBus);
     }
 
-    /** The parameters of further nodes: those of the first one, but for the port of its bus, which is its own. */
+    /** Returns the configuration for added nodes: that of the first node, without its bus port. */
     ServerConfig parametersOfOthers() {
         ServerConfig config = places.get(0).config().copy();
         config.set(ConfigKey.CLUSTER_PORT, 0);
         return config;
     }
 
-    /** The same with more places after the others. */
     public LaunchSpec and(List<Place> more) {
         List<Place> all = new ArrayList<>(places);
         all.addAll(more);

@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the nodes of a deployment in one world, lets others join and leave, and lets all begin anew. What else happens
- * to a node is in {@link Lives}. Any thread may call that is not a node's own.
+ * Starts the nodes of a deployment in one runtime, and adds, removes, restarts and resets them. {@link Lives} has the
+ * other lifecycle operations. Callable from any thread except a node's own.
  */
 public final class Launcher implements AutoCloseable {
-    /** Tests that step from moment to moment would fill the timeline with their steps. */
+    /** Shorter advances are not recorded, because they would flood the timeline. */
     private static final long MIN_NOTED_ADVANCE_MS = 1000;
 
     private final LaunchSpec spec;
@@ -25,7 +25,7 @@ public final class Launcher implements AutoCloseable {
     private final Machines machines = new Machines(this);
     private final RequestWatch requests;
     private final Formation formation;
-    /** Where files stay when the deployment ends. */
+    /** Null unless the deployment has a persistent directory. */
     private @Nullable DeploymentFiles files;
 
     private final Lives lives;
@@ -53,9 +53,8 @@ public final class Launcher implements AutoCloseable {
     /**
      * Starts all nodes.
      *
-     * @param world what carries them; it ends with the deployment
-     * @param formation joins them, before any of them takes part in anything
-     * @throws java.io.UncheckedIOException when a port or a file cannot be had; nothing is left running
+     * @param world the runtime, which is closed with the deployment
+     * @throws java.io.UncheckedIOException if a port or file is unavailable; nothing is left running
      */
     public static Launcher start(LaunchSpec spec, World world, Formation formation) {
         Launcher launcher = new Launcher(spec, world, formation);
@@ -90,14 +89,14 @@ public final class Launcher implements AutoCloseable {
     }
 
     /**
-     * Lets one after the other load what it had; when all have, they take part together, for nobody is to be taken for
-     * failed who has much to load. Whether that is so.
+     * Continues loading, and starts all nodes together once all have loaded, so that a slow one is not marked as
+     * failed. Returns true once they have started.
      */
     private boolean startThoseWhoHaveLoaded() {
         if (!DelayedStarts.load(members())) {
             return false;
         }
-        members().stream().filter(Member::isLoading).forEach(Member::start); // a client may have ended one meanwhile
+        members().stream().filter(Member::isLoading).forEach(Member::start); // a client may have stopped one meanwhile
         members().forEach(Member::tellAll);
         if (files != null) {
             files.begin();
@@ -105,7 +104,7 @@ public final class Launcher implements AutoCloseable {
         return true;
     }
 
-    /** A place with its disk, where nobody lives yet. */
+    /** Creates a stopped node and opens its disk. */
     private Member settle(int index, Place place) {
         return new Member(index, place, spec.disks().disk(place.name(), world.memory()));
     }
@@ -114,7 +113,7 @@ public final class Launcher implements AutoCloseable {
         return settle(index, Place.ofRedis(index, spec.parametersOfOthers(), 0));
     }
 
-    /** In a directory of an earlier deployment some may have come and others left before its end. */
+    /** Restores the node additions and removals of the previous deployment in this directory. */
     private void bringThoseWhoWereThere() {
         List<Integer> before = files == null ? List.of() : files.before().present();
         if (!before.isEmpty()) {
@@ -136,29 +135,26 @@ public final class Launcher implements AutoCloseable {
         }
     }
 
-    // ---- what it holds
+    // ---- accessors
 
-    /** What threads and messages call it. */
     public String name() {
         return spec.name();
     }
 
-    /** The password that clients of the first node need, as it was told it first; empty for none. */
+    /** Returns the first node's initial password, or an empty string. */
     public String password() {
         return spec.places().get(0).config().password();
     }
 
-    /** The world that carries the nodes. */
     public World world() {
         return world;
     }
 
-    /** All places, in the order in which their nodes were started. */
+    /** Returns all nodes in the order in which they were added. */
     public List<Member> members() {
         return roster.present();
     }
 
-    /** Who stands before them. */
     public Proxies proxies() {
         return proxies;
     }
@@ -168,45 +164,39 @@ public final class Launcher implements AutoCloseable {
         return delayedStarts;
     }
 
-    /** The lives of its nodes. */
     public Lives lives() {
         return lives;
     }
 
-    /** What its nodes run on. */
     public Machines machines() {
         return machines;
     }
 
-    /** What tests want of single requests. */
     public RequestWatch requests() {
         return requests;
     }
 
-    /** What happened. */
     public Recorder recorder() {
         return recorder;
     }
 
     /**
-     * Whether clients can find all that was asked for: not when the nodes began in a directory of earlier ones, where
-     * something was missing.
+     * Returns true if the deployment started with a complete topology. One restored from a directory may be degraded.
      */
     public boolean isWhole() {
         return whole;
     }
 
-    /** Whether it is closed. */
     public boolean isClosed() {
         return world.isClosed();
     }
 
-    // ---- life and death
+    // ---- lifecycle
 
     /**
-     * Starts a node again at its place; a running one is stopped first.
+     * Restarts a node, stopping it first if necessary.
      *
-     * @return whether it takes part already; else it has much to load, and does when {@link #hasStarted} says so
+     * @return true if it has started; otherwise it is still loading, and the caller must poll {@link #hasStarted}
      */
     public boolean restart(Member member, boolean withoutData) {
         boolean[] started = new boolean[1];
@@ -231,9 +221,9 @@ public final class Launcher implements AutoCloseable {
     }
 
     /**
-     * Lets a node that was started again load on what it had, for some milliseconds, and take part when that is all.
+     * Lets a restarted node load for a few milliseconds, and starts it once it has finished.
      *
-     * @return true if it has started or ended, or if a timer will start it: see {@link DelayedStarts#await}
+     * @return true if it has started or stopped, or if a timer will start it: see {@link DelayedStarts#await}
      */
     public boolean hasStarted(Member member) {
         boolean[] over = new boolean[1];
@@ -258,18 +248,17 @@ public final class Launcher implements AutoCloseable {
     }
 
     /**
-     * Starts one more node, with the parameters of the first one and on a port that is free, and lets it join the
-     * others.
+     * Adds a node on a free port, configured like the first node.
      *
-     * @param master whom it replicates from the beginning; null for a master
-     * @throws IllegalStateException when no node runs that it could join
+     * @param master the node to replicate from, or null for a master
+     * @throws IllegalStateException if there is no running node to join
      */
     public Member add(@Nullable Member master) {
         Member[] added = new Member[1];
         world.atSafepoint(() -> {
             Member member = settleLater(roster.nextIndex());
             try {
-                member.wipe(); // an earlier deployment may have had one of that name in this directory
+                member.wipe(); // a previous deployment may have left files under this name
                 lives.bring(member);
                 if (master != null) {
                     LinkAccess.verifyReplica(member, master);
@@ -298,12 +287,11 @@ public final class Launcher implements AutoCloseable {
         replayable = true;
     }
 
-    /** Returns true after {@link #keepReplayable}. */
     public boolean isReplayable() {
         return replayable;
     }
 
-    /** Ends a node in order and for good: the others forget it, and its files are gone. */
+    /** Shuts a node down, makes the others forget it, and deletes its files. */
     public void remove(Member member) {
         world.atSafepoint(() -> {
             if (roster.has(member)) {
@@ -331,9 +319,8 @@ public final class Launcher implements AutoCloseable {
     }
 
     /**
-     * Lets all nodes begin anew, those that the deployment began with and no others: those that are down are started, all
-     * keys are gone, parameters have their first values, and they are joined as for the first time. Connections of
-     * clients stay where their node was alive, except for those to masters that sentinels had promoted.
+     * Restores the initial membership, configuration and topology, starts stopped nodes and deletes all keys. Clients
+     * of running nodes stay connected, except to masters that sentinels had promoted.
      */
     public void reset() {
         world.atSafepoint(() -> {
@@ -349,7 +336,7 @@ public final class Launcher implements AutoCloseable {
                     .releaseMovedPorts());
             for (Member member : members()) {
                 if (member.isAsleep()) {
-                    lives.crash(member); // it would hear of nothing before it wakes
+                    lives.crash(member); // a sleeping node would not process the reset
                 }
                 member.clock().forgetDrift();
                 if (member.isDown()) {
@@ -367,15 +354,12 @@ public final class Launcher implements AutoCloseable {
         });
     }
 
-    /** Lets every node tell the others how far it is. */
+    /** Makes every node announce its current state to the others. */
     public void announce() {
         world.atSafepoint(() -> members().forEach(Member::announce));
     }
 
-    /**
-     * Forgets what happened so far, but for {@code why}: somebody who looks at a failure wants to see what happened
-     * since.
-     */
+    /** Clears the timeline, then records {@code reason} and the current state of each node. */
     public void forgetEvents(String why) {
         world.atSafepoint(() -> {
             recorder.clear();
@@ -397,37 +381,35 @@ public final class Launcher implements AutoCloseable {
     }
 
     /**
-     * Runs {@code action} while all nodes stand still.
+     * Runs {@code action} at a safepoint.
      *
-     * @throws IllegalStateException when this is closed
+     * @throws IllegalStateException if the deployment is closed
      */
     public void atSafepoint(Runnable action) {
         world.atSafepoint(action);
     }
 
-    /** Runs {@code action} while all nodes stand still, unless this is closed. Whether it was run. */
+    /** Runs {@code action} at a safepoint. Returns false instead if the deployment is closed. */
     public boolean ifOpen(Runnable action) {
         return world.ifOpen(action);
     }
 
-    /** Asks something while all nodes stand still; of a closed deployment, how it stood last. */
+    /** Runs a query while all loops are stopped. Reads the final state if the deployment is closed. */
     public <T extends @Nullable Object> T query(Supplier<T> question) {
         return world.query(question);
     }
 
     /**
-     * Ends everything, whoever does what beside it: who waits for the nodes is told. When it returns, threads and ports
-     * are gone. Closing twice is fine.
+     * Stops all nodes and releases their threads and ports. Concurrent waits fail. Idempotent.
      *
-     * @throws IllegalStateException from inside: when the caller is a node, or a question that the nodes stand still
-     *     for
+     * @throws IllegalStateException if called from a node callback or at a safepoint
      */
     @Override
     public void close() {
         world.close();
     }
 
-    /** The world ends; its nodes live for the last time. */
+    /** Shuts the nodes down and closes their disks when the runtime closes. */
     private void leave() {
         boolean filesRemain = spec.disks().directory().isPresent();
         Steps steps = new Steps();

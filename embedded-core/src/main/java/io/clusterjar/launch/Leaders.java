@@ -4,11 +4,7 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.protocol.Args;
 import java.util.List;
 
-/**
- * Masters that sentinels watch, as they were before their deployment begins anew.
- *
- * @param masters those that ran
- */
+/** The running masters that sentinels monitor, captured before a reset. */
 record Leaders(List<Member> masters) {
     static Leaders among(List<Member> members) {
         boolean watched = members.stream().anyMatch(member -> member.kind() == Place.Kind.SENTINEL);
@@ -19,8 +15,8 @@ record Leaders(List<Member> masters) {
     }
 
     /**
-     * Ends the connections to those who are replicas now, as sentinels do when they demote a master: clients ask the
-     * sentinels again then, and would write to a replica for ever otherwise.
+     * Disconnects the clients of masters that the reset has demoted, as Sentinel does. Otherwise they would keep
+     * writing to a replica instead of querying the sentinels again.
      */
     void sendClientsAway() {
         for (Member member : masters) {

@@ -25,18 +25,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lives of a deployment's nodes: each begins at its place, is held up and asked things, and ends in order or not. Any
- * thread may call that is not a node's own.
+ * Starts, stops, crashes and pauses a deployment's nodes, and runs in-process commands on them. Callable from any
+ * thread except a node's own.
  */
 public final class Lives {
-    /** How long an answer may take that waits for a disk, in real time. */
+    /** Real-time limit for a reply that waits for the disk or a script. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Launcher launcher;
     private final World world;
     private final Recorder recorder;
     private final Formation formation;
-    /** Where files stay when the deployment ends. */
+    /** Null unless the deployment has a persistent directory. */
     private @Nullable DeploymentFiles files;
 
     private volatile DeploymentListener listener = DeploymentListener.NONE;
@@ -48,19 +48,19 @@ public final class Lives {
         this.formation = formation;
     }
 
-    /** Says who writes down what happens to nodes. Before the first life begins. */
+    /** Sets the persistent metadata. Called before the first node starts. */
     void files(DeploymentFiles newFiles) {
         files = newFiles;
     }
 
-    // ---- who hears of them
+    // ---- listeners
 
-    /** Who hears what happens from now on. */
+    /** Replaces all listeners. */
     public void listener(DeploymentListener newListener) {
         world.atSafepoint(() -> listener = newListener);
     }
 
-    /** Says who hears what happens as well, until it is gone. */
+    /** Adds a listener and removes expired ones. */
     public void alsoTell(DeploymentListener another) {
         world.atSafepoint(() -> listener = BothListeners.of(BothListeners.left(listener), another));
     }
@@ -75,9 +75,9 @@ public final class Lives {
         return recorder.lane(member.name(), TimelineLane.Type.NODE);
     }
 
-    // ---- beginning
+    // ---- starting
 
-    /** Lets somebody live at a place, who listens, but takes part in nothing yet. */
+    /** Creates a new incarnation of the node. It listens, but does not yet replicate or gossip. */
     void bring(Member member) {
         NodeHost host = world.host(member.name());
         try {
@@ -115,7 +115,7 @@ public final class Lives {
         }
     }
 
-    /** A node does not end because there is no memory to note what it does: all is noted once there is. */
+    /** Records state changes. If memory runs out, waits and records the full state instead of failing the node. */
     private static void look(Watch watch, NodeHost host) {
         try {
             watch.look();
@@ -136,7 +136,7 @@ public final class Lives {
         return Watch.NONE;
     }
 
-    // ---- ending
+    // ---- stopping
 
     private void failed(Member member, Throwable failure) {
         if (failure instanceof KilledInTurn) {
@@ -149,7 +149,7 @@ public final class Lives {
         member.failed(failure);
         try {
             noteEnd(member);
-        } catch (RuntimeException | Error e) { // it may have failed for the same reason
+        } catch (RuntimeException | Error e) { // may fail for the same reason as the node
             if (e != failure) {
                 failure.addSuppressed(e);
             }
@@ -169,12 +169,12 @@ public final class Lives {
         }
     }
 
-    /** Ends a node at once: its memory is gone, its kernel ends its connections. */
+    /** Kills a node like SIGKILL. */
     public void crash(Member member) {
         end(member, NodeHost::kill, EventKind.CRASHED);
     }
 
-    /** Ends a node that has done all that was left to do: {@code SHUTDOWN}. */
+    /** Ends a node's process after {@code SHUTDOWN}. */
     public void exit(Member member) {
         world.atSafepoint(() -> {
             if (!member.isDown()) {
@@ -197,9 +197,9 @@ public final class Lives {
     }
 
     /**
-     * Ends a node's whole machine: its connections fall silent, and what is not synced on its disk is gone.
+     * Powers off a node's machine. Its connections go silent, and unsynced data is lost.
      *
-     * @throws IllegalStateException when its files are not in memory
+     * @throws IllegalStateException if its disk is not in memory
      */
     public void losePower(Member member) {
         if (!member.disk().isInMemory()) {
@@ -214,15 +214,15 @@ public final class Lives {
         });
     }
 
-    /** Ends a node in order; its ports are kept for it. */
+    /** Shuts a node down cleanly and reserves its ports. */
     public void stop(Member member) {
         stop(member, true);
     }
 
     /**
-     * Ends a node in order.
+     * Shuts a node down cleanly.
      *
-     * @param comesBack whether it may live again, and wants its ports then
+     * @param comesBack true to reserve its ports for a restart
      */
     void stop(Member member, boolean comesBack) {
         world.atSafepoint(() -> {
@@ -241,12 +241,12 @@ public final class Lives {
         });
     }
 
-    // ---- between
+    // ---- pausing and commands
 
     /**
-     * Stops a node where it stands.
+     * Suspends a node like SIGSTOP.
      *
-     * @throws IllegalStateException when it does not run
+     * @throws IllegalStateException if it is not running
      */
     public void pause(Member member) {
         world.atSafepoint(() -> {
@@ -260,7 +260,6 @@ public final class Lives {
         });
     }
 
-    /** Lets a paused node go on. */
     public void resume(Member member) {
         world.atSafepoint(() -> {
             if (member.state() == Member.State.PAUSED) {
@@ -273,9 +272,8 @@ public final class Lives {
     }
 
     /**
-     * Runs a command on a node from inside; the reply as RESP2 bytes. Where clients wait for a script to end, and have
-     * their replies when what they changed lasts, this does, too, and holds up nobody: but called while all nodes stand
-     * still, it lets them do so until then.
+     * Runs a command in-process and returns the RESP2 reply. Like a client, it waits for a running script and for the
+     * fsync that the reply depends on. At a safepoint it completes that work synchronously, which blocks all nodes.
      */
     public byte[] execute(Member member, String... words) {
         Args args = Args.of(utf8(words));
@@ -314,7 +312,7 @@ public final class Lives {
         return visit.reply();
     }
 
-    /** Lets a node do something as its own command, which is refused to nobody; no reply waits for a disk. */
+    /** Runs an internal command on a node, without access checks and without waiting for the disk. */
     public void carryOut(Member member, byte[]... words) {
         ask(member, () -> {
             member.node().carryOut(Args.of(words));
@@ -324,8 +322,8 @@ public final class Lives {
     }
 
     /**
-     * Lets many orders be one turn of a node: see {@link io.clusterjar.node.NodeInside#together}. One who cannot write
-     * down what they have changed ends.
+     * Starts or ends a batch of commands that count as one iteration; see
+     * {@link io.clusterjar.node.NodeInside#together}. The node fails if it cannot persist the changes.
      */
     public void together(Member member, boolean isOneTurn) {
         ask(member, () -> {
@@ -346,18 +344,18 @@ public final class Lives {
         if (kept[0]) {
             return;
         }
-        if (over && host.isAlive()) { // it was paused meanwhile, and may be so for long
+        if (over && host.isAlive()) { // the node was paused meanwhile, possibly for long
             ask(member, visit::finish);
             return;
         }
-        world.atSafepoint(member::resident); // says why, if the node is down
+        world.atSafepoint(member::resident); // throws with the reason if the node is down
         throw new IllegalStateException(member.name()
                 + (over ? " was killed before it replied" : " did not reply within " + Durations.format(PATIENCE)));
     }
 
     /**
-     * Lets a node do something for a caller. One whose disk fails it meanwhile ends, as it does when it is asked over
-     * the network; so does one that an error has stopped half-way, but for a want of memory that it can live with.
+     * Runs {@code action} on the node's loop. A disk failure or an {@code Error} fails the node, as it would for a
+     * network client, unless it is an {@code OutOfMemoryError} that the node can survive.
      */
     <T extends @Nullable Object> T ask(Member member, Callable<T> question) {
         NodeHost host = member.host();

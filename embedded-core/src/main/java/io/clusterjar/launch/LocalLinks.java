@@ -11,10 +11,10 @@ import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One in-JVM client's connections, one to each node that it has asked. Used by one thread, which is not a node's own.
+ * The connections of one in-process client, opened on demand, one per node. Confined to one thread, which must not be a
+ * node's.
  */
 public final class LocalLinks implements AutoCloseable {
-    /** Who a client is to the nodes. */
     public record Login(String user, String password) {}
 
     private final Launcher launcher;
@@ -22,19 +22,19 @@ public final class LocalLinks implements AutoCloseable {
     private final boolean administrative;
     private final IdentityHashMap<Member, LocalStream> links = new IdentityHashMap<>();
     private final Introduction introduction = new Introduction();
-    /** What the connection that is {@link #entering} has to say yet before it asks for anything. */
+    /** The setup commands that the {@link #entering} connection has yet to send. */
     private final Deque<byte[][]> greetings = new ArrayDeque<>();
-    /** Whose node has not heard all yet, or not said what it has against it: nothing must be asked in another's name. */
+    /** The connection whose setup is incomplete. It must send no request, which would run as the wrong user. */
     private @Nullable LocalStream entering;
 
     private boolean closed;
 
-    /** Without connections yet, for whoever holds the deployment: he knows its passwords. */
+    /** Creates connections that authenticate with the deployment's password. */
     public LocalLinks(Launcher launcher) {
         this(launcher, null);
     }
 
-    /** Without connections yet, for a user of the nodes; null for whoever holds the deployment. */
+    /** Creates connections that authenticate as {@code login}, or with the deployment's password if it is null. */
     public LocalLinks(Launcher launcher, @Nullable Login login) {
         this(launcher, login, false);
     }
@@ -51,9 +51,8 @@ public final class LocalLinks implements AutoCloseable {
     }
 
     /**
-     * Says what the one node that this client asks has answered. What it was told for good, as a database, is told again
-     * by the next connection when this one is lost; in a transaction the next requests go by the same connection or not
-     * at all, because by another one they would mean something else.
+     * Records a reply for a single-node client, so that a reconnect can restore connection state such as the database.
+     * If the connection is lost in a transaction, the next request fails instead.
      */
     public void answered(Requests.Effect effect, byte[][] words, RespValue reply) {
         if (effect != Requests.Effect.NONE || introduction.isInTransaction()) {
@@ -62,9 +61,9 @@ public final class LocalLinks implements AutoCloseable {
     }
 
     /**
-     * Asks a node and waits for its reply. What the node sends of its own accord is passed by.
+     * Sends a request and waits for the reply, skipping push messages.
      *
-     * @throws IllegalStateException when the node does not run, or does not reply within {@code timeout} of real time
+     * @throws IllegalStateException if the node is not running, or does not reply within {@code timeout} of real time
      */
     public RespValue ask(Member member, Duration timeout, byte[]... words) {
         if (member.state() != Member.State.RUNNING) {
@@ -86,16 +85,16 @@ public final class LocalLinks implements AutoCloseable {
     }
 
     /**
-     * Asks a node and does not wait; whether it has replied at once. If not, {@link #isAnswered} tells when. For whoever
-     * holds the deployment, not for a user.
+     * Sends a request without waiting, and returns true if the node replied immediately. Otherwise, poll
+     * {@link #isAnswered}. Not supported with a {@link Login}.
      *
-     * @throws IllegalStateException when the node does not run
+     * @throws IllegalStateException if the node is not running
      */
     public boolean begin(Member member, byte[]... words) {
         return launcher.lives().ask(member, () -> askNow(member, words)) != null;
     }
 
-    /** Whether a node has replied to what was begun, or never will. */
+    /** Returns true if the node has replied to {@link #begin}, or the connection has closed. */
     public boolean isAnswered(Member member) {
         LocalStream link = links.get(member);
         return link == null || !link.isOpen() || link.take() != null;
@@ -131,7 +130,7 @@ public final class LocalLinks implements AutoCloseable {
         return reply(link);
     }
 
-    /** Says who it is, or gets ready to. */
+    /** Starts the authentication and setup of a new connection. */
     private void enter(Member member, LocalStream link) {
         greetings.clear();
         entering = link;
@@ -143,14 +142,14 @@ public final class LocalLinks implements AutoCloseable {
         } else if (!password.isEmpty() && !administrative) {
             link.send(auth, Bytes.utf8(password));
             member.endTurn();
-            if (reply(link) == null) { // when the password was changed meanwhile, the next reply says so
+            if (reply(link) == null) { // if the password has changed, the next reply reports that
                 link.passByReply();
             }
         }
         greetings.addAll(introduction.requests());
     }
 
-    /** Says what is left to say, until there is no reply yet; what the node has against it, or null. */
+    /** Sends setup commands until one has no immediate reply. Returns the error reply that ended the setup, or null. */
     private @Nullable RespValue greet(Member member, LocalStream link) {
         while (!greetings.isEmpty()) {
             link.send(greetings.remove());
@@ -185,7 +184,7 @@ public final class LocalLinks implements AutoCloseable {
         } finally {
             if (reply[0] == null && link != null) {
                 links.remove(member);
-                leave(member, link); // or the reply would be taken for that of the next request
+                leave(member, link); // otherwise a late reply would be matched to the next request
             }
         }
     }
@@ -202,7 +201,7 @@ public final class LocalLinks implements AutoCloseable {
                                 timeout,
                                 Duration.ZERO);
         if (reply[0] == null) {
-            launcher.atSafepoint(member::resident); // says why, if the node is down
+            launcher.atSafepoint(member::resident); // throws with the reason if the node is down
             throw new IllegalStateException(member.name()
                     + (came ? " closed the connection" : " did not reply within " + Durations.format(timeout)));
         }
@@ -217,7 +216,7 @@ public final class LocalLinks implements AutoCloseable {
         });
     }
 
-    /** Ends the connections; there are no others. */
+    /** Closes all connections and rejects further requests. */
     @Override
     public void close() {
         closed = true;

@@ -4,8 +4,8 @@ import io.clusterjar.timeline.EventKind;
 import java.time.Duration;
 
 /**
- * What the nodes of a deployment run on: their disks and clocks, which can be worse than they should be. They stay so
- * through restarts. Any thread may call that is not a node's own.
+ * Injects disk and clock faults into a deployment's nodes. They persist across restarts. Callable from any thread
+ * except a node's own.
  */
 public final class Machines {
     private final Launcher launcher;
@@ -14,19 +14,16 @@ public final class Machines {
         this.launcher = launcher;
     }
 
-    /** Whether every fsync of a node's disk fails. */
     public void failFsync(Member member, boolean on) {
         disk(member, on ? "disk fails to sync" : "disk syncs again", () -> member.disk()
                 .failsFsync(on));
     }
 
-    /** Whether a node's disk is full. */
     public void fillDisk(Member member, boolean on) {
         disk(member, on ? "disk full" : "disk has space again", () -> member.disk()
                 .full(on));
     }
 
-    /** How long an fsync of a node's disk takes. */
     public void slowDisk(Member member, Duration duration) {
         disk(member, "an fsync takes " + duration.toMillis() + " ms", () -> member.disk()
                 .syncMs(duration.toMillis()));
@@ -39,7 +36,7 @@ public final class Machines {
         });
     }
 
-    /** Lets a node's wall clock differ; it stays so through restarts. */
+    /** Sets the offset of a node's wall clock. */
     public void skew(Member member, Duration difference) {
         launcher.atSafepoint(() -> {
             if (!difference.equals(member.clock().skew())) {
@@ -56,7 +53,7 @@ public final class Machines {
         });
     }
 
-    /** Lets a node's clocks run at another rate; it stays so through restarts. */
+    /** Sets the rate of a node's clocks. */
     public void drift(Member member, double rate) {
         launcher.atSafepoint(() -> {
             if (rate != member.clock().rate()) {

@@ -26,11 +26,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in a deployment: a name, an address and a disk that stay, and the node that lives there, as long as it lives.
- * Changed at safepoints only.
+ * A node of a deployment. Its name, address, disk and clock persist across restarts, while each incarnation has a new
+ * server instance and host. Changed only at safepoints.
  */
 public final class Member {
-    /** Whether {@code place} leads to who lives here: a node may have one port for TLS and one for others. */
+    /** Returns true if {@code target} is one of this node's addresses. A node may have both a TLS and a plain port. */
     public boolean isAt(@Nullable Address place) {
         RedisResident living = node;
         Address there = place == null ? null : place.nearby();
@@ -45,46 +45,43 @@ public final class Member {
                 : there.port() == address.port() && ClientDoors.isBoundTo(this.place.config(), address, there.host());
     }
 
-    /** What became of the node's process. */
+    /** The state of the node's process. */
     public enum State {
-        /** It runs. */
         RUNNING,
-        /** It stands still. */
         PAUSED,
-        /** There is none. */
         DOWN
     }
 
-    /** The index of who came when the others were there. */
+    /** The index of a server outside the roster, such as a proxy. */
     static final int NOT_PLANNED = -1;
 
     private final int index;
     private final Place place;
     private final FaultyDisk disk;
-    /** Where whoever lives here begins: the port that was chosen once stays. */
+    /** The address for the next start. A chosen port is kept. */
     private Address home;
 
     private volatile Address address;
     private volatile State state = State.DOWN;
-    /** How many have come to live here. */
+    /** The number of incarnations so far. */
     private int lives;
-    /** Whether who lives here takes part already. */
+    /** True once the current incarnation has loaded its data and started. */
     private boolean started;
 
     private @Nullable NodeHost host;
     private @Nullable Resident resident;
-    /** The same, where it is a Redis node. */
+    /** The instance, if it is a data node. */
     private @Nullable RedisResident node;
 
     private Watch watch = Watch.NONE;
     private NodeFacts last = NodeFacts.NONE;
     private @Nullable Throwable failure;
-    /** Clients within the JVM, some of which may have left. */
+    /** In-process connections, including some that have closed. */
     private final List<LocalStream> guests = new ArrayList<>();
 
     private final PlaceClock clock = new PlaceClock();
     private volatile @Nullable Address followed;
-    /** What is done with each new life before it starts. */
+    /** Runs for each restarted instance before it starts. */
     private Consumer<Resident> beginning = living -> {};
 
     private @Nullable Part notedPart;
@@ -97,32 +94,29 @@ public final class Member {
         this.address = home;
     }
 
-    /** Its place, from 0. */
+    /** Returns the zero-based index in the deployment. */
     public int index() {
         return index;
     }
 
-    /** Its name, which faults know it by. */
     public String name() {
         return place.name();
     }
 
-    /** What lives here. */
     public Place.Kind kind() {
         return place.kind();
     }
 
-    /** Where its clients connect. */
+    /** Returns the address that clients connect to. */
     public Address address() {
         return address;
     }
 
-    /** What became of the node's process. */
     public State state() {
         return state;
     }
 
-    /** Whether the node runs but sleeps: in {@code DEBUG SLEEP}, or until its disk has done what takes long. */
+    /** Returns true if the node is running but blocked in {@code DEBUG SLEEP} or on a slow disk. */
     public boolean isAsleep() {
         if (state != State.RUNNING) {
             return false;
@@ -131,7 +125,7 @@ public final class Member {
         return living != null && living.isAsleep();
     }
 
-    /** What the files of the deployment say of its part; null for nothing. Used by who has the node in hand. */
+    /** Returns the role last saved in the deployment's files, or null. Used by the thread that runs the node. */
     @Nullable
     Part notedPart() {
         return notedPart;
@@ -141,7 +135,6 @@ public final class Member {
         notedPart = part;
     }
 
-    /** Deletes all its files. */
     void wipe() {
         disk.list().forEach(disk::delete);
     }
@@ -154,7 +147,7 @@ public final class Member {
         return home;
     }
 
-    /** Who lives here has moved its doors, if it has; whether that is so. */
+    /** Refreshes the address from the instance, and returns true if it has changed. */
     boolean moved() {
         Address now = resident == null ? address : resident.address();
         boolean moved = !now.equals(address);
@@ -166,7 +159,7 @@ public final class Member {
         return place;
     }
 
-    /** Who lives here. */
+    /** Returns the running instance, or throws if the node is down. */
     public Resident resident() {
         return living(resident);
     }
@@ -177,31 +170,30 @@ public final class Member {
         return Bytes.latin1(name.isEmpty() ? command : name);
     }
 
-    /** The value that a parameter has after each start, as people write it. */
+    /** Returns a parameter's value at start-up, in configuration file syntax. */
     public String firstParameter(String parameter) {
         return place.config().asWritten(parameter);
     }
 
     /**
-     * Lets every life of the node from now on begin as a replica of {@code master}, as {@code replicaof} in a
-     * redis.conf does; null for a master.
+     * Makes this and later incarnations replicate from {@code master}, like {@code replicaof} in redis.conf. With null,
+     * they start as masters.
      */
     public void follow(@Nullable Address master) {
         followed = master;
         followAgain();
     }
 
-    /** Whether each life of the node begins as a master. */
     public boolean beginsAsMaster() {
         return followed == null;
     }
 
-    /** It follows {@code master} in its next lives as well, for it has written that down. */
+    /** Sets the master for later incarnations only. */
     void remember(@Nullable Address master) {
         followed = master;
     }
 
-    /** Says what is done with each life from the next one on, before it starts. */
+    /** Sets an action that runs for each restarted instance before it starts. */
     void tellNew(Consumer<Resident> told) {
         beginning = told;
     }
@@ -215,9 +207,9 @@ public final class Member {
     }
 
     /**
-     * The Redis node that lives here.
+     * Returns the embedded Redis node.
      *
-     * @throws IllegalStateException when it is an external process. This needs engine EMBEDDED
+     * @throws IllegalStateException if the node is down or is an external process
      */
     public RedisNode node() {
         if (living(node) instanceof RedisNode ours) {
@@ -226,7 +218,7 @@ public final class Member {
         throw new IllegalStateException(name() + " is an external process. This needs engine EMBEDDED");
     }
 
-    /** The sentinel that lives here. */
+    /** Returns the sentinel, or throws if this node is down or is not one. */
     public SentinelServer sentinel() {
         return resident() instanceof SentinelServer sentinel ? sentinel : noSentinel();
     }
@@ -235,7 +227,7 @@ public final class Member {
         throw new IllegalStateException(name() + " is not a sentinel");
     }
 
-    /** Runs a command for a guest; the reply as RESP2 bytes. */
+    /** Runs an in-process command and returns the RESP2 reply. */
     byte[] execute(Args words) {
         return kind() == Place.Kind.SENTINEL
                 ? sentinel().execute(words)
@@ -247,12 +239,12 @@ public final class Member {
         return living(node).administer(words);
     }
 
-    /** As {@link io.clusterjar.node.Resident#survives}. */
+    /** See {@link io.clusterjar.node.Resident#survives}. */
     boolean survives(OutOfMemoryError error) {
         return resident == null || resident.survives(error);
     }
 
-    /** Ends the turn of who lives here; who cannot do that ends himself, as on his own loop. */
+    /** Ends the instance's iteration. An error fails the node, as it would on its loop. */
     void endTurn() {
         NodeHost living = host();
         try {
@@ -263,7 +255,7 @@ public final class Member {
         }
     }
 
-    /** As {@link io.clusterjar.node.RedisResident#inTurn}. */
+    /** See {@link io.clusterjar.node.RedisResident#inTurn}. */
     void inTurn(Runnable visit) {
         if (kind() == Place.Kind.SENTINEL) {
             visit.run();
@@ -272,13 +264,13 @@ public final class Member {
         }
     }
 
-    /** As {@link io.clusterjar.node.RedisResident#promise}. */
+    /** See {@link io.clusterjar.node.RedisResident#promise}. */
     @Nullable
     BooleanSupplier promise(boolean now) {
         return kind() == Place.Kind.SENTINEL ? null : living(node).promise(now);
     }
 
-    /** The commands that whoever lives here knows, told by {@link RedisResident#commands} of nodes. */
+    /** Returns the instance's command table. See {@link RedisResident#commands}. */
     public Supplier<List<CommandSpec>> commands() {
         if (kind() == Place.Kind.SENTINEL) {
             List<CommandSpec> specs = sentinel().commands();
@@ -297,7 +289,7 @@ public final class Member {
         return who;
     }
 
-    /** Lets who lives here take part, once it has loaded what it had. */
+    /** Starts the instance once it has loaded its data. */
     void start() {
         resident().start();
         started = true;
@@ -308,12 +300,11 @@ public final class Member {
         return !isDown() && !started;
     }
 
-    /** Whether who lives here takes part already. */
     boolean hasStarted() {
         return started;
     }
 
-    /** Lets a client in that is within the JVM. Its stream ends with the node. */
+    /** Opens an in-process connection, which closes when the node dies. */
     LocalStream connectLocally(boolean administrative) {
         guests.removeIf(guest -> !guest.isOpen());
         LocalStream guest =
@@ -322,24 +313,22 @@ public final class Member {
         return guest;
     }
 
-    /** Says what tests want of the requests to whoever lives here. */
+    /** Installs request faults and journals on an embedded node. */
     void watch(Watchlist wanted) {
         if (node instanceof RedisNode ours) {
             ours.watch(wanted);
         }
     }
 
-    /** What carries the node. */
     public NodeHost host() {
         return living(host);
     }
 
-    /** The clock that it has in all its lives. */
     public PlaceClock clock() {
         return clock;
     }
 
-    /** The number of the life that goes on, or that has ended last; from 1. */
+    /** Returns the number of the current or last incarnation, starting at 1. */
     int life() {
         return lives;
     }
@@ -368,7 +357,7 @@ public final class Member {
         }
     }
 
-    /** Who lives here does all that he wants to have done when he ends. */
+    /** Runs the instance's clean shutdown steps. */
     void leaveInOrder() {
         resident().prepareToEnd();
         resident().leaveInOrder();
@@ -380,15 +369,14 @@ public final class Member {
                 last = node.facts();
             }
         } catch (OutOfMemoryError e) {
-            last = NodeFacts.NONE; // it ends all the same
+            last = NodeFacts.NONE; // the node must stop regardless
         } finally {
             gone();
         }
     }
 
     /**
-     * The node failed of itself. First of all it is down, for who waits for it; what it had come to is told if it still
-     * can be.
+     * Marks the node as down first, for the sake of waiters. Then captures its final status if that is still possible.
      */
     void failed(Throwable cause) {
         failure = cause;
@@ -398,7 +386,7 @@ public final class Member {
             try {
                 last = dead.facts();
             } catch (RuntimeException | Error e) {
-                if (e != cause) { // the JVM has one error for all when it has no memory
+                if (e != cause) { // the JVM may reuse one OutOfMemoryError instance
                     cause.addSuppressed(e);
                 }
             }
@@ -420,62 +408,61 @@ public final class Member {
         disk.letGo();
     }
 
-    /** Records how the node stands. */
     void tellAll() {
         watch.tellAll();
     }
 
-    /** Lets the node tell its cluster how far it is. */
+    /** Makes the node announce its current state to the cluster. */
     void announce() {
         if (node != null) {
             node.announce();
         }
     }
 
-    // ---- questions, at a safepoint
+    // ---- queries, called at a safepoint
 
-    /** How the node sees things; what it saw last when it is down. */
+    /** Returns the node's status, or its last status if it is down. */
     public NodeFacts facts() {
         RedisResident living = node;
         return living == null ? last : living.facts();
     }
 
-    /** The id of the history of the node's data; empty when it is down. */
+    /** Returns the replication ID, or an empty string if the node is down. */
     public String historyId() {
         return node == null ? "" : node.historyId();
     }
 
-    /** Equal for nodes that hold the same data; empty when it is down. */
+    /** Returns a digest of the data, or an empty string if the node is down. */
     public String digest() {
         return node == null ? "" : node().inside().digest();
     }
 
-    /** Whether the node holds itself for the owner of {@code slot}. */
+    /** Returns true if the node owns {@code slot} in its own view. */
     public boolean owns(int slot) {
         return node != null && node.owns(slot);
     }
 
-    /** Whom the node holds for the owner of {@code slot}. */
+    /** Returns the owner of {@code slot} in this node's view. */
     public Optional<Address> ownerOf(int slot) {
         return node == null ? Optional.empty() : node.ownerOf(slot);
     }
 
-    /** Whether the node holds {@code other} for the owner of {@code slot}. */
+    /** Returns true if {@code other} owns {@code slot} in this node's view. */
     public boolean takesForOwner(int slot, Member other) {
         return ownerOf(slot).filter(other.address()::equals).isPresent();
     }
 
-    /** Whether the node imports or exports a slot. */
+    /** Returns true if a slot is importing or migrating. */
     public boolean hasOpenSlots() {
         return node != null && node.hasOpenSlots();
     }
 
-    /** Whether the node names every living replica of its cluster to its clients. */
+    /** Returns true if the node reports every live replica of the cluster to its clients. */
     public boolean listsReplicas() {
         return node == null || node.listsReplicas();
     }
 
-    /** Equal for nodes that agree about the owner of every slot. */
+    /** Returns a digest that is equal for nodes that agree on all slot owners. */
     public long slotMapDigest() {
         return node == null ? 0 : node.slotMapDigest();
     }

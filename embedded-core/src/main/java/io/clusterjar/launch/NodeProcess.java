@@ -7,7 +7,7 @@ import io.clusterjar.timeline.EventKind;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The process that a node believes to be: it can die and sleep, and has to wait for its disk. */
+/** The process operations of an embedded node: exiting, sleeping and waiting for its disk. */
 final class NodeProcess implements NodeLife, FaultyDisk.Owner {
     private final Launcher launcher;
     private final Member member;
@@ -19,7 +19,7 @@ final class NodeProcess implements NodeLife, FaultyDisk.Owner {
         this.host = host;
     }
 
-    /** After the node's turn. */
+    /** Crashes the node after its current iteration. */
     @Override
     public void crash() {
         host.soon(() -> launcher.lives().crash(member));

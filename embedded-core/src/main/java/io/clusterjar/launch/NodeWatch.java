@@ -12,9 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at a node after each of its turns and records what changed: role, epochs, own slots, link to the master. So
- * nothing that changes them, a command, a packet or a file, has to think of telling. With nothing changed it costs a
- * few comparisons.
+ * Compares a node's role, epochs, slots and master link after each iteration, and records changes in the timeline. The
+ * code that changes them therefore need not report anything. Costs a few comparisons if nothing has changed.
  */
 final class NodeWatch implements Watch {
     private final Recorder recorder;
@@ -83,7 +82,7 @@ final class NodeWatch implements Watch {
         }
     }
 
-    /** A link to one master that ends as another begins was lost in between, though nobody saw it down. */
+    /** Records link changes. A link that was replaced within one iteration is recorded as down and then up. */
     private void lookAtLink(boolean over) {
         boolean up = node.masterLinkUp();
         if (linkUp && (over || !up || node.fullSyncs() != fullSyncs)) {

@@ -11,66 +11,48 @@ import io.clusterjar.sentinel.Surroundings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place of a deployment, as it is planned. Who lives there may die and be followed by another.
+ * The definition of a node, from which each of its incarnations is created.
  *
- * @param kind what lives there
- * @param name what faults, files and the timeline know it by; no other place of the deployment has it
- * @param config parameters of who lives there; each life begins with a copy
- * @param address where clients connect; port 0 lets the network choose one, which then stays
- * @param maker makes who lives there
+ * @param name identifies the node in faults, files and the timeline; unique in the deployment
+ * @param config the initial configuration, copied for each incarnation
+ * @param address the client address; port 0 selects a free port, which is kept across restarts
+ * @param maker creates the server instance
  */
 public record Place(Kind kind, String name, ServerConfig config, Address address, Maker maker) {
     private static final String LOOPBACK = "127.0.0.1";
 
-    /** What lives at a place. */
+    /** The type of server. */
     public enum Kind {
-        /** A Redis node. */
+        /** An embedded Redis node. */
         REDIS,
-        /** A real server in the place of a Redis node: a process of its own. */
+        /** A {@code redis-server} process that the deployment manages. */
         PROCESS,
-        /** A real server that runs elsewhere, and is not the deployment's. */
+        /** A server that the deployment does not manage. */
         EXTERNAL,
-        /** A sentinel. */
         SENTINEL,
-        /** A proxy before some of the others. */
         PROXY,
-        /** Something that tests do not know by itself. */
+        /** Any other server, which the test API does not expose. */
         OTHER
     }
 
-    /** Makes who lives at a place; it listens when it is made, but takes part in nothing yet. */
+    /** Creates a server instance that listens but has not started. */
     @FunctionalInterface
     public interface Maker {
         /**
-         * Makes it.
+         * Creates the instance.
          *
-         * @param ports what it sees of the world
-         * @param config its parameters, its own copy
-         * @param address where its clients connect
-         * @param trace hears what happens to it
-         * @param life what it can do to itself
-         * @throws java.io.UncheckedIOException when a port is taken
+         * @param config a private copy of the configuration
+         * @throws java.io.UncheckedIOException if a port is in use
          */
         Resident make(NodePorts ports, ServerConfig config, Address address, ResidentTrace trace, NodeLife life);
     }
 
-    /**
-     * The place of a Redis node on the loopback.
-     *
-     * @param index which place of the deployment it is, from 0; its name counts from 1
-     * @param port where clients connect, or 0
-     */
+    /** Defines a Redis node on loopback. Index 0 is named {@code node-1}, and port 0 selects a free port. */
     public static Place ofRedis(int index, ServerConfig config, int port) {
         return new Place(Kind.REDIS, nameOf(index), config, new Address(LOOPBACK, port), RedisNode::new);
     }
 
-    /**
-     * The place of a sentinel on the loopback.
-     *
-     * @param index which sentinel of the deployment it is, from 0; its name counts from 1
-     * @param port where clients connect, or 0
-     * @param surroundings what it has of its machine
-     */
+    /** Defines a sentinel on loopback. Index 0 is named {@code sentinel-1}, and port 0 selects a free port. */
     public static Place ofSentinel(int index, ServerConfig config, int port, Surroundings surroundings) {
         return new Place(
                 Kind.SENTINEL,
@@ -81,37 +63,34 @@ public record Place(Kind kind, String name, ServerConfig config, Address address
                         new SentinelServer(ports, own, address, trace, life, surroundings));
     }
 
-    /** The place of a proxy, which has its parameters from its maker. */
+    /** Defines a proxy, whose configuration comes from its factory. */
     public static Place ofProxy(String name, Address address, Maker maker) {
         return new Place(Kind.PROXY, name, new ServerConfig(), address, maker);
     }
 
-    /** The same on a port that the network chooses. */
     Place onFreePort() {
         return new Place(kind, name, config, address.withPort(0), maker);
     }
 
-    /** The same for somebody else. */
+    /** Returns a copy with a different kind and factory. */
     public Place of(Kind other, Maker itsMaker) {
         return of(other, address, itsMaker);
     }
 
-    /** The same for somebody else, who is there. */
+    /** Returns a copy with a different kind, address and factory. */
     public Place of(Kind other, Address there, Maker itsMaker) {
         return new Place(other, name, config, there, itsMaker);
     }
 
-    /** The same with other parameters. */
     Place with(ServerConfig other) {
         return new Place(kind, name, other, address, maker);
     }
 
-    /** The name of the place {@code index} of Redis nodes. */
     static String nameOf(int index) {
         return "node-" + (index + 1);
     }
 
-    /** Whether both were told the same. */
+    /** Compares everything except the factory. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Place that

@@ -4,29 +4,24 @@ import io.clusterjar.runtime.SkewedClock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The clock of the machine that a place stands for, as wrong as somebody has made it: it stays so whoever lives there.
- * Changed at safepoints.
- */
+/** The skew, rate and accumulated drift of a node's clock, which persist across restarts. Changed at safepoints. */
 public final class PlaceClock {
     private Duration skew = Duration.ZERO;
     private double rate = 1;
-    /** What it had gained by drifting when the last one who lived here ended. */
+    /** The drift accumulated when the last incarnation ended. */
     private long gainedNs;
-    /** Of who lives here; null when nobody does. */
+    /** The clock of the current incarnation, or null if the node is down. */
     private @Nullable SkewedClock running;
 
-    /** How far it is ahead, drift aside. */
     public Duration skew() {
         return skew;
     }
 
-    /** How fast it runs. */
     public double rate() {
         return rate;
     }
 
-    /** How far wall time is ahead of the deployment's in all, in nanoseconds. At a safepoint. */
+    /** Returns the total offset of wall time from the deployment's. Called at a safepoint. */
     public long aheadNs() {
         return skew.toNanos() + (running == null ? gainedNs : running.gainedNs());
     }
@@ -45,7 +40,6 @@ public final class PlaceClock {
         }
     }
 
-    /** Shows no more what it has gained or lost by drifting. */
     void forgetDrift() {
         gainedNs = 0;
         if (running != null) {
@@ -53,7 +47,7 @@ public final class PlaceClock {
         }
     }
 
-    /** Somebody begins to live here, and goes by {@code clock}. */
+    /** Applies the settings to the clock of a new incarnation. */
     void begin(SkewedClock clock) {
         clock.skew(skew);
         clock.rate(rate);
@@ -61,7 +55,6 @@ public final class PlaceClock {
         running = clock;
     }
 
-    /** Nobody lives here any more. */
     void end() {
         if (running != null) {
             gainedNs = running.gainedNs();

@@ -6,10 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/**
- * Those who came later to stand before the nodes of a deployment, which need not know of them. Any thread may call that
- * is not a node's own.
- */
+/** The proxies in front of a deployment's nodes. Callable from any thread except a node's own. */
 public final class Proxies {
     private final World world;
     private final Lives lives;
@@ -20,15 +17,15 @@ public final class Proxies {
         this.lives = lives;
     }
 
-    /** Who is there, in the order in which they were opened. */
+    /** Returns the proxies in the order in which they were opened. */
     public List<Member> present() {
         return present;
     }
 
     /**
-     * Lets one more live.
+     * Starts a proxy.
      *
-     * @throws UncheckedIOException when a port is taken; nothing of him is left then
+     * @throws UncheckedIOException if a port is in use; nothing is left running
      */
     public Member open(Place place) {
         Member member = new Member(Member.NOT_PLANNED, place, new MemoryDisk(place.name(), world.memory()));
@@ -40,7 +37,7 @@ public final class Proxies {
         return member;
     }
 
-    /** Ends one in order and for good. */
+    /** Stops and removes a proxy. */
     public void dismiss(Member proxy) {
         world.atSafepoint(() -> {
             if (present.remove(proxy)) {
@@ -51,7 +48,7 @@ public final class Proxies {
         });
     }
 
-    /** Lets all begin anew. At a safepoint. */
+    /** Resets all proxies. Called at a safepoint. */
     void beginAnew() {
         present.forEach(this::beginAnew);
     }
@@ -64,7 +61,7 @@ public final class Proxies {
         }
         try {
             lives.bring(proxy);
-        } catch (UncheckedIOException e) { // while it was down another one has got its port
+        } catch (UncheckedIOException e) { // its port was taken while it was down
             dismiss(proxy);
             return;
         }

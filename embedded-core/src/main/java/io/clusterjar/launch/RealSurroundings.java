@@ -16,9 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine that this JVM runs on.
+ * Resolves host names and runs scripts for a sentinel on the real machine.
  *
- * @param runsScripts whether scripts are run as child processes; else they count as run
+ * @param runsScripts true to run scripts as child processes; otherwise they only count as run
  * @param directory the absolute working directory of scripts, against which their paths are resolved
  */
 public record RealSurroundings(boolean runsScripts, Path directory) implements Surroundings {
@@ -33,7 +33,7 @@ public record RealSurroundings(boolean runsScripts, Path directory) implements S
     @Override
     public @Nullable String resolve(String hostname) {
         if (hostname.isEmpty()) {
-            return null; // Java takes it for this machine
+            return null; // Java would resolve it to loopback
         }
         try {
             return isOneText(hostname) ? hostname : IpText.of(InetAddress.getByName(hostname));
@@ -42,7 +42,10 @@ public record RealSurroundings(boolean runsScripts, Path directory) implements S
         }
     }
 
-    /** Whether it is an address with no other text: one of IPv6 has many, and by each it would be another server. */
+    /**
+     * Returns true for a literal that needs no normalising. An IPv6 address has many spellings, and each would count as
+     * a different server.
+     */
     private static boolean isOneText(String host) {
         return InstanceAddress.isLiteral(host) && (host.indexOf(':') < 0 || host.indexOf('%') >= 0);
     }
@@ -52,7 +55,7 @@ public record RealSurroundings(boolean runsScripts, Path directory) implements S
         try {
             return !runsScripts || Files.isExecutable(directory.resolve(path));
         } catch (InvalidPathException e) {
-            return false; // no file of this machine can be called so
+            return false; // not a valid path on this system
         }
     }
 
@@ -74,7 +77,7 @@ public record RealSurroundings(boolean runsScripts, Path directory) implements S
         }
     }
 
-    /** A process of this machine; what its exit code says about signals is the convention of shells. */
+    /** A child process. By shell convention, an exit code above 128 denotes a signal. */
     private record Child(Process process) implements ScriptProcess {
         @Override
         public long pid() {

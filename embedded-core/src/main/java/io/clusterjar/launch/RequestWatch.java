@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What tests want of single requests to a deployment's nodes: it tells each node, whatever life that is in. The faults
- * are the network's to keep. Changed at safepoints.
+ * Holds a deployment's request faults and journals, and installs them on every incarnation of its nodes. The network
+ * lists and heals the faults. Changed at safepoints.
  */
 public final class RequestWatch {
     private static final String PLANE = "client ";
@@ -38,46 +38,43 @@ public final class RequestWatch {
     private final Launcher launcher;
     private final boolean journal;
     private final List<Trap> traps = new ArrayList<>();
-    /** Where requests are written down, with whom it is for: a test need not have ended what it holds no more. */
+    /**
+     * The active journals and their readers. The references are weak, because a test may drop a journal without closing
+     * it.
+     */
     private final Map<ExchangeLog, WeakReference<Object>> logs = new LinkedHashMap<>();
 
     private Consumer<Member> whenKilled = member -> {};
 
     /**
-     * A trap that is set, and the fault that it is.
+     * An installed request rule.
      *
-     * @param trap counts
-     * @param fault ends it
-     * @param killed the last life of each node that it has ended
+     * @param fault removes the rule when closed
+     * @param killed the last incarnation that the rule killed, by node
      */
     public record SetTrap(Trap trap, DelegatedFault fault, Map<Member, Integer> killed) {
-        /** Whether a node is down because of it. */
+        /** Returns true if the node is down because of this rule. */
         public boolean hasKilled(Member member) {
             return member.isDown() && killed.getOrDefault(member, 0) == member.life();
         }
     }
 
-    /**
-     * Nothing is wanted yet.
-     *
-     * @param journal whether requests are to be written down from the beginning
-     */
     RequestWatch(Launcher launcher, boolean journal) {
         this.launcher = launcher;
         this.journal = journal;
     }
 
-    /** Whether requests are to be written down from the beginning. */
+    /** Returns true if requests are recorded from the start. */
     public boolean keepsJournal() {
         return journal;
     }
 
-    /** Wall time when a request came, in milliseconds since the epoch. */
+    /** Returns a request's arrival time in epoch milliseconds. */
     public long wallMs(Exchange exchange) {
         return (launcher.world().time().epochNs() + exchange.atNs()) / NANOS_PER_MILLI;
     }
 
-    /** Says who hears that a trap has killed a node, on that node's loop. */
+    /** Sets the listener for nodes that a rule kills. It is called on the node's loop. */
     public void whenKilled(Consumer<Member> hears) {
         whenKilled = hears;
     }
@@ -87,11 +84,8 @@ public final class RequestWatch {
     }
 
     /**
-     * Sets a trap for requests.
-     *
-     * @param first of those that match, from 1, the first to which {@code deed} is done
-     * @param last the last
-     * @param links on which they come
+     * Installs a rule that applies {@code action} to the matching requests numbered {@code first} to {@code last},
+     * counting from 1.
      */
     public SetTrap set(RequestFilter filter, long first, long last, Deed deed, Links links, String description) {
         SetTrap[] made = new SetTrap[1];
@@ -131,7 +125,7 @@ public final class RequestWatch {
                 : command + " " + Bytes.text(request.keys().get(0));
     }
 
-    /** Writes all requests down in {@code log} until {@link #end}, or until nobody has {@code reader} any more. */
+    /** Records all requests in {@code log} until {@link #end} is called or {@code reader} is garbage collected. */
     public void begin(ExchangeLog log, Object reader) {
         launcher.atSafepoint(() -> {
             logs.values().removeIf(other -> other.refersTo(null));
@@ -140,14 +134,13 @@ public final class RequestWatch {
         });
     }
 
-    /** Ends what is written for nobody. At a safepoint. */
+    /** Removes journals whose readers have been collected. Called at a safepoint. */
     void beginAnew() {
         if (logs.values().removeIf(reader -> reader.refersTo(null))) {
             tellAll();
         }
     }
 
-    /** Writes no more. */
     public void end(ExchangeLog log) {
         launcher.ifOpen(() -> {
             logs.remove(log);
@@ -155,7 +148,7 @@ public final class RequestWatch {
         });
     }
 
-    /** Has a request in the timeline. Any thread. */
+    /** Adds a request to the timeline. Thread-safe. */
     public void show(Exchange exchange) {
         Recorder recorder = launcher.recorder();
         recorder.request(
@@ -169,7 +162,7 @@ public final class RequestWatch {
         launcher.members().forEach(this::tell);
     }
 
-    /** Tells a node what is wanted of it. */
+    /** Installs the current rules and journals on a node. */
     void tell(Member member) {
         String node = member.name();
         List<Trap> its = traps.stream().filter(trap -> trap.concerns(node)).toList();

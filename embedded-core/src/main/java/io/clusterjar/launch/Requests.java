@@ -15,14 +15,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client inside the JVM has to know of a request before it sends it: where its keys are, and what it does to the
- * connection. The nodes' own table says it. Used by one thread.
+ * Classifies the requests of an in-process client, using the nodes' command table: their slot, and their effect on the
+ * connection. Confined to one thread.
  */
 public final class Requests {
-    /**
-     * Commands are remembered here by their first letter and length, so that nothing is allocated for one that comes
-     * again.
-     */
+    /** Size of a lookup cache, indexed by first letter and length, that avoids allocating for repeated commands. */
     private static final int REMEMBERED = 64;
 
     private static final Known UNKNOWN = new Known(null, Effect.NONE);
@@ -58,25 +55,25 @@ public final class Requests {
             Map.entry("script|debug", Effect.TALKS),
             Map.entry("client|reply", Effect.TALKS));
 
-    /** What a command does to the connection that it comes by. */
+    /** The effect of a command on its connection. */
     public enum Effect {
-        /** Nothing that the next command would notice. */
+        /** No effect on later commands. */
         NONE,
-        /** The next commands are understood differently. */
+        /** Changes how later commands are interpreted. */
         CHANGES,
-        /** Nothing, but it is about what the same connection has written before. */
+        /** No effect, but depends on the connection's earlier writes. */
         LOOKS_BACK,
-        /** The node knows something of the client; the next commands mean what they would mean anyhow. */
+        /** Sets client metadata that does not affect later commands. */
         MARKS,
-        /** What follows belongs to it, until something {@link #RELEASES} the connection: a transaction. */
+        /** Starts a transaction or watch, which pins the connection until {@link #RELEASES}. */
         BINDS,
-        /** What came before is over. */
+        /** Ends a transaction or watch. */
         RELEASES,
-        /** Replies and requests do not go in pairs any more. */
+        /** Breaks the pairing of requests and replies. */
         TALKS
     }
 
-    /** A command, with its subcommands by their names if it is a container. */
+    /** A command and its subcommands, if any. */
     private static final class Known {
         private final @Nullable CommandSpec spec;
         private final Effect effect;
@@ -101,11 +98,7 @@ public final class Requests {
     private final KeyFinder finder = new KeyFinder();
     private Known last = UNKNOWN;
 
-    /**
-     * Requests to nodes that know these commands.
-     *
-     * @param table subcommands stand after their containers
-     */
+    /** Creates a classifier. Subcommands must follow their containers in {@code table}. */
     public Requests(List<CommandSpec> table) {
         for (CommandSpec spec : table) {
             String name = spec.name();
@@ -119,7 +112,7 @@ public final class Requests {
         }
     }
 
-    /** Looks at a request; what it does to its connection. */
+    /** Looks up a request and returns its effect. */
     public Effect look(byte[][] words) {
         byte[] name = words[0];
         int place = name.length == 0 ? 0 : (name[0] * 31 + name.length) & (REMEMBERED - 1);
@@ -139,7 +132,7 @@ public final class Requests {
         return new String(word, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the request that was looked at last changes data, or runs a script that may. */
+    /** Returns true if the last classified request writes, or runs a script that may write. */
     public boolean mayWrite() {
         CommandSpec spec = last.spec;
         return spec != null
@@ -147,7 +140,7 @@ public final class Requests {
                         || spec.has(CommandFlag.MAY_REPLICATE) && (spec.categories() & AclCategory.SCRIPTING) != 0);
     }
 
-    /** The slot of the first key of the request that was looked at last; -1 when it has none. */
+    /** Returns the slot of the first key of the last classified request, or -1 if it has no key. */
     public int slotOf(byte[][] words) {
         CommandSpec spec = last.spec;
         if (spec == null || !spec.keyed()) {

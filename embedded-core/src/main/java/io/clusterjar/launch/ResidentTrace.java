@@ -3,5 +3,5 @@ package io.clusterjar.launch;
 import io.clusterjar.cluster.ClusterTrace;
 import io.clusterjar.sentinel.brain.SentinelTrace;
 
-/** Hears what happens to who lives at a place, whatever it is. */
+/** Receives the events of a cluster node or sentinel. */
 public interface ResidentTrace extends ClusterTrace, SentinelTrace {}

@@ -5,7 +5,7 @@ import io.clusterjar.node.RedisNode;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Sees besides what another sees whom a node follows, so that its next life begins there. */
+/** A monitor that also tracks a node's master, so that the next incarnation starts in the same role. */
 final class RoleMemory implements Watch {
     private final Member member;
     private final RedisNode node;

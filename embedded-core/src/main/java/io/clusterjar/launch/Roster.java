@@ -3,29 +3,25 @@ package io.clusterjar.launch;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Who is in a deployment: the places that it began with, those that came later, and without those that left. Changed at
- * safepoints, read by any thread.
- */
+/** The current and the initial nodes of a deployment. Changed at safepoints and readable from any thread. */
 final class Roster {
     private final List<Member> first = new ArrayList<>();
     private volatile List<Member> present = List.of();
-    /** How many names were given: none is given twice. */
+    /** The next unused index. Indexes, and thus names, are never reused. */
     private int named;
 
-    /** All who are in, in the order in which they came. */
+    /** Returns the current nodes in the order in which they were added. */
     List<Member> present() {
         return present;
     }
 
-    /** All who are in, and those of the first who have left, for they may come back. */
+    /** Returns the current nodes and the removed initial nodes, which a reset restores. */
     List<Member> everybody() {
         List<Member> all = new ArrayList<>(present);
         first.stream().filter(member -> !present.contains(member)).forEach(all::add);
         return all;
     }
 
-    /** One of those that the deployment begins with. */
     void addFirst(Member member) {
         first.add(member);
         add(member);
@@ -50,12 +46,11 @@ final class Roster {
         return present.contains(member);
     }
 
-    /** The place of the next one to come. */
     int nextIndex() {
         return named;
     }
 
-    /** Only those are in that the deployment began with; the others. */
+    /** Restores the initial membership and returns the nodes that were added later. */
     List<Member> beginAnew() {
         List<Member> late =
                 present.stream().filter(member -> !first.contains(member)).toList();
@@ -63,7 +58,6 @@ final class Roster {
         return late;
     }
 
-    /** Whether those are in, and nobody else, that the deployment began with. */
     boolean isAsAtFirst() {
         return present.equals(first);
     }

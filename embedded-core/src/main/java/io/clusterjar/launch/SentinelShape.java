@@ -12,29 +12,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Masters without a cluster, each with its replicas, and the sentinels that watch them all. The places are in this order:
- * masters, the replicas of the first, those of the second and so on, sentinels.
+ * The topology of masters with replicas, and of the sentinels that monitor them all. The nodes are ordered as follows:
+ * masters, each master's replicas in turn, sentinels.
  *
- * @param names of the masters
- * @param replicas of each master
- * @param quorum how many sentinels have to agree that a master is down
- * @param options further lines for each sentinel's file
+ * @param names the master names
+ * @param replicas the number of replicas per master
+ * @param quorum the number of sentinels that must agree that a master is down
+ * @param options extra lines for each sentinel.conf
  */
 public record SentinelShape(List<String> names, int replicas, int quorum, List<String> options) implements Formation {
     private static final String KIND = "sentinels of ";
 
-    /** Keeps copies of the lists. */
     public SentinelShape {
         names = List.copyOf(names);
         options = List.copyOf(options);
     }
 
-    /** How many Redis nodes. */
+    /** Returns the number of data nodes. */
     public int nodes() {
         return names.size() * (1 + replicas);
     }
 
-    /** Which master's group the node at {@code index} belongs to. */
+    /** Returns the index of the group that the node at {@code index} belongs to. */
     public int groupOf(int index) {
         return index < names.size() ? index : (index - names.size()) / replicas;
     }
@@ -60,13 +59,13 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
         return true;
     }
 
-    /** Sentinels name masters by their addresses. */
+    /** Returns true, because sentinels identify masters by address. */
     @Override
     public boolean mustRememberAddresses() {
         return true;
     }
 
-    /** Sentinels let nodes write down whom they follow. */
+    /** Returns true, because sentinels send {@code CONFIG REWRITE} to the nodes that they reconfigure. */
     @Override
     public boolean rewritesRoles() {
         return true;
@@ -83,8 +82,8 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
     }
 
     /**
-     * The sentinels know each other and all nodes, as if they had met long ago. One that loses its file later knows what
-     * an operator would have told it: the first masters.
+     * Configures the sentinels as if discovery had completed. One that later loses its file gets only the
+     * {@code monitor} lines for these masters.
      */
     private void watch(List<Member> members, List<Member> masters, List<String> epochs) {
         List<Member> sentinels = members.subList(nodes(), members.size());
@@ -172,7 +171,10 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
         }
     }
 
-    /** Whom the sentinels named leads a group again; they keep their ids and epochs, and learn where all are now. */
+    /**
+     * Restores the masters that the sentinels last agreed on. The sentinels keep their IDs and epochs, and get the new
+     * addresses.
+     */
     @Override
     public boolean formAgain(List<Member> members, DeploymentRecord before) {
         if (before.isEmpty()) {
@@ -213,8 +215,8 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
     }
 
     /**
-     * The node of a group that was master by the newest configuration of the sentinels, who have read their files; -1 when
-     * they name none. Another may have held itself for one as well: it was back and not demoted yet, or cut off.
+     * Returns the index of the group's master in the sentinels' newest configuration, or -1. Another node may also have
+     * been a master, if it was partitioned or not yet demoted.
      */
     private int named(int number, List<Member> members, List<Part> parts) {
         MonitoredMaster newest = null;
@@ -236,7 +238,7 @@ public record SentinelShape(List<String> names, int replicas, int quorum, List<S
         return -1;
     }
 
-    /** The first master of a group that was there; when none was, the first that was down. */
+    /** Returns the group's first master that was running, or else the first that was down. */
     private static int leader(List<Integer> group, List<Part> parts) {
         int down = group.get(0);
         boolean found = false;

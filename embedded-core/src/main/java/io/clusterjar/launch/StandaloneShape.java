@@ -8,10 +8,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Masters without a cluster, each with its replicas: the masters first, then the replicas of the first, and so on.
+ * The topology of standalone masters with replicas. The masters come first, followed by each master's replicas in turn.
  *
- * @param masters how many, mostly one
- * @param replicas how many each has
+ * @param replicas the number of replicas per master
  */
 public record StandaloneShape(int masters, int replicas) implements Formation {
     private static final String KIND = "a standalone master";
@@ -39,7 +38,7 @@ public record StandaloneShape(int masters, int replicas) implements Formation {
         newcomer.follow(master == null ? null : master.address());
     }
 
-    /** Which of the first masters the node at {@code index} began with. */
+    /** Returns the index of the initial master of the node at {@code index}. */
     public int groupOf(int index) {
         return index < masters || replicas == 0 ? index : (index - masters) / replicas;
     }
@@ -59,8 +58,8 @@ public record StandaloneShape(int masters, int replicas) implements Formation {
     }
 
     /**
-     * Every node follows whom it followed. A master that was down when another was there follows that one, and so do
-     * replicas that are new.
+     * Restores each node's master. New replicas, and a master that was down while another was running, replicate from
+     * the running master.
      */
     @Override
     public boolean formAgain(List<Member> members, DeploymentRecord before) {
@@ -86,18 +85,18 @@ public record StandaloneShape(int masters, int replicas) implements Formation {
     }
 
     /**
-     * Where nodes follow each other in a circle, the deployment ended during a FAILOVER: the old master had given its
-     * part away, and the new one had not taken it. The old one leads, for only it has all data for certain.
+     * Breaks replication cycles, which remain if the deployment ended during {@code FAILOVER}. The old master is
+     * preferred, because only it is certain to have all the data.
      */
     private static List<Part> withLeaders(List<Part> before) {
         List<Part> parts = new ArrayList<>(before);
         lead(parts, Part::steppedBack);
-        lead(parts, part -> !part.down()); // it may be that nobody says so: it was started again meanwhile
+        lead(parts, part -> !part.down()); // the flag may be missing if the node was restarted meanwhile
         lead(parts, part -> true);
         return parts;
     }
 
-    /** Of each circle the first that is {@code wanted} is a master. */
+    /** Promotes the first eligible node of each cycle. */
     private static void lead(List<Part> parts, Predicate<Part> wanted) {
         for (int i = 0; i < parts.size(); i++) {
             if (wanted.test(parts.get(i)) && followsItself(i, parts)) {
@@ -121,7 +120,7 @@ public record StandaloneShape(int masters, int replicas) implements Formation {
         return false;
     }
 
-    /** Whom the node at {@code index} follows where there are several masters; null for one of them. */
+    /** Returns the master of the node at {@code index} in a deployment with several masters, or null if it is one. */
     private @Nullable Address followed(int index, List<Part> parts, List<Member> members) {
         Part part = index < parts.size() ? parts.get(index) : new Part(null, false);
         if (part.master() != null) {
@@ -137,7 +136,7 @@ public record StandaloneShape(int masters, int replicas) implements Formation {
         return null;
     }
 
-    /** The first master that was there; when none was, the first that was down. */
+    /** Returns the first master that was running, or else the first that was down. */
     private static int leader(List<Part> parts) {
         int down = 0;
         for (int i = parts.size() - 1; i >= 0; i--) {
@@ -162,7 +161,7 @@ public record StandaloneShape(int masters, int replicas) implements Formation {
         }
         int colon = name == null ? -1 : name.lastIndexOf(':');
         return name == null || colon < 0
-                ? leader.address() // it is new, was replaced, or its master is left out
+                ? leader.address() // the node is new or was replaced, or its master no longer exists
                 : new Address(name.substring(0, colon), Integer.parseInt(name.substring(colon + 1)));
     }
 }

@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A command that somebody runs on a node from inside, and what clients would wait for. Used between turns. */
+/** An in-process command, including the waits that a network client would see. Used between iterations. */
 final class Visit {
     private final Member member;
     private final Supplier<byte[]> command;
@@ -16,7 +16,7 @@ final class Visit {
         this.command = command;
     }
 
-    /** Runs the command when clients have their turn, at once if they have; whether it is over. */
+    /** Runs the command as soon as the node serves clients. Returns true if it has completed. */
     boolean begin() {
         member.inTurn(() -> {
             if (reply == null) {
@@ -27,7 +27,7 @@ final class Visit {
         return isOver();
     }
 
-    /** Does at once all that is left, whoever waits meanwhile. */
+    /** Completes the command synchronously, even if that blocks other nodes. */
     boolean finish() {
         if (reply == null) {
             reply = command.get();
@@ -36,12 +36,11 @@ final class Visit {
         return isOver();
     }
 
-    /** Whether clients would have the reply. */
+    /** Returns true if a network client would have received the reply. */
     boolean isOver() {
         return reply != null && (promise == null || promise.getAsBoolean());
     }
 
-    /** The reply, once it is over. */
     byte[] reply() {
         if (reply == null) {
             throw new IllegalStateException("The command has not completed");

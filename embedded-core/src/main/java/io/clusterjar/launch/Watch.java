@@ -1,8 +1,7 @@
 package io.clusterjar.launch;
 
-/** Looks at who lives at a place and records what changed. */
+/** Observes a server instance and records changes of its state. */
 interface Watch {
-    /** Sees nothing. */
     Watch NONE = new Watch() {
         @Override
         public void look() {}
@@ -11,9 +10,9 @@ interface Watch {
         public void tellAll() {}
     };
 
-    /** Records what changed since the last look; called after each turn. */
+    /** Records the changes since the last call. Called after each iteration. */
     void look();
 
-    /** Records how things stand, whatever was recorded before. */
+    /** Records the full current state. */
     void tellAll();
 }

@@ -1,6 +1,8 @@
 /**
- * The life of a deployment's nodes: start, stop, crash, pause, restart. The only room that knows both the node and the
- * live world that carries it.
+ * The lifecycle of a deployment's nodes. {@link io.clusterjar.launch.Launcher} starts, adds, removes and resets
+ * {@link io.clusterjar.launch.Member}s, and {@link io.clusterjar.launch.Lives} stops, crashes and pauses them. A
+ * {@link io.clusterjar.launch.Formation} sets up their topology. This package connects servers to the runtime, and must
+ * not depend on the public API.
  */
 @NullMarked
 package io.clusterjar.launch;

@@ -1,13 +1,13 @@
 package io.clusterjar.net;
 
-/** Why a stream ended. */
+/** The reason why a stream ended. */
 public enum CloseCause {
-    /** The other side closed it in order. */
+    /** The peer closed the stream cleanly. */
     END_OF_STREAM,
-    /** The other side, or a fault, reset it. */
+    /** The peer or a fault reset the stream. */
     RESET,
-    /** Nobody listens at the address. */
+    /** Nothing is listening at the address. */
     REFUSED,
-    /** The connection could not be made in time, or for too long nobody acknowledged what was written to it. */
+    /** The connect timed out, or sent data stayed unacknowledged for too long. */
     TIMED_OUT
 }

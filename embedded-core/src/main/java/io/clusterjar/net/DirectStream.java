@@ -1,6 +1,6 @@
 package io.clusterjar.net;
 
-/** A stream without a network: whoever is at the other side takes what is written within the call, so nothing waits. */
+/** A stream that bypasses the network. The peer consumes data during the write call, so nothing is queued. */
 public abstract class DirectStream implements Stream {
     private final Address local;
     private final Address remote;
@@ -8,7 +8,6 @@ public abstract class DirectStream implements Stream {
     private final StreamPlane plane;
     private boolean open = true;
 
-    /** An open stream; {@code other} is what the network would call the other side. */
     protected DirectStream(Address local, Address remote, String other, StreamPlane plane) {
         this.local = local;
         this.remote = remote;

@@ -1,28 +1,24 @@
 package io.clusterjar.net;
 
 /**
- * A way into a server: who serves it listens at it, who comes names it.
+ * The description of a listening socket, used both to listen and to connect.
  *
- * @param at where it is; port 0 lets the network choose one whose bus port is free as well
- * @param plane what its streams carry, as faults speak of it; a replica's link comes through a door for clients
- * @param transport how bytes travel
+ * @param at the address; port 0 selects a free port whose bus port is also free
+ * @param plane the traffic type, for faults; replication links arrive on a client listener
  */
 public record Door(Address at, StreamPlane plane, Transport transport) {
-    /** For clients and replicas, from anywhere. */
     public static Door ofClients(Address at) {
         return new Door(at, StreamPlane.CLIENT, Transport.TCP);
     }
 
-    /** For clients and replicas that use TLS, from anywhere. */
     public static Door ofTlsClients(Address at) {
         return new Door(at, StreamPlane.CLIENT, Transport.TLS);
     }
 
     /**
-     * For the cluster bus. Whether nodes outside the world come in as well is the world's to say; within it bytes take
-     * the short way.
+     * Returns a cluster bus listener. The runtime decides whether external nodes may connect.
      *
-     * @param tls whether those outside have to use TLS
+     * @param tls true if external nodes must use TLS
      */
     public static Door ofBus(Address at, boolean tls) {
         return new Door(at, StreamPlane.BUS, tls ? Transport.TLS : Transport.TCP);

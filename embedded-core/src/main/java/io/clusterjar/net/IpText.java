@@ -4,21 +4,20 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 
 /**
- * IP addresses as {@code inet_ntop} of C writes them, and so Redis: a row of zeros is left out. Java writes it, and names
- * the interface behind.
+ * Formats IP addresses like {@code inet_ntop}, which Redis uses. Unlike Java, it compresses zero groups and omits the
+ * scope ID.
  */
 public final class IpText {
     private static final int GROUPS = 8;
 
     private IpText() {}
 
-    /** The text of {@code address}. */
     public static String of(InetAddress address) {
         return address instanceof Inet6Address ? ofGroups(address.getAddress()) : address.getHostAddress();
     }
 
     private static String ofGroups(byte[] bytes) {
-        int from = 0; // the longest row of zeros, the first of several; one alone is written
+        int from = 0; // the first longest run of two or more zero groups
         int count = 1;
         for (int i = 0; i < GROUPS; i++) {
             int zeros = zerosAt(bytes, i);

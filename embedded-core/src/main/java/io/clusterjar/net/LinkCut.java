@@ -1,14 +1,11 @@
 package io.clusterjar.net;
 
-/** How a cut link fails, from the mildest to the worst; where cuts stack, the worst wins. */
+/** The failure mode of a cut link, in order of severity. If several cuts apply, the most severe wins. */
 public enum LinkCut {
-    /** Everything is kept and delivered at the moment of release. */
+    /** Buffers all traffic and delivers it when the link heals. */
     HOLD,
-    /**
-     * Everything disappears, as behind a dead switch: streams stall, connecting hangs, and TCP sends again, ever less
-     * often.
-     */
+    /** Drops all traffic silently. Streams stall, connects hang, and TCP retransmits with exponential backoff. */
     BLACKHOLE,
-    /** Streams are reset at once, and connecting is refused. */
+    /** Resets open streams and refuses new connections. */
     RESET
 }

@@ -1,8 +1,7 @@
 package io.clusterjar.net;
 
-/** By which addresses the other side of a stream knows the nodes: a client behind a view of its own has other ports. */
+/** Maps node addresses to those that a peer uses. A client view reaches the nodes on its own ports. */
 public interface Naming {
-    /** By the nodes' own. */
     Naming PLAIN = new Naming() {
         @Override
         public Address translate(Address node) {
@@ -15,9 +14,9 @@ public interface Naming {
         }
     };
 
-    /** The address under which the other side reaches {@code node}. */
+    /** Returns the address at which the peer reaches {@code node}. */
     Address translate(Address node);
 
-    /** The node's own address, where the other side says {@code told}. */
+    /** Returns the node's own address for an address sent by the peer. */
     Address meant(Address told);
 }

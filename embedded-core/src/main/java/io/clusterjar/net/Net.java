@@ -1,20 +1,20 @@
 package io.clusterjar.net;
 
 /**
- * A node's network port: it opens streams and accepts them. Everything is called back on the node's own thread,
- * never from inside a call of this interface.
+ * A node's network port, which opens and accepts streams. Callbacks run on the node's thread, and never inside a call
+ * to this interface.
  */
 public interface Net {
     /**
-     * Opens a stream to {@code door}. Returns at once; the handler hears {@link StreamHandler#onOpen} or
-     * {@link StreamHandler#onClose}. Bytes written before it is open are sent once it is.
+     * Starts connecting and returns immediately. The handler later receives {@link StreamHandler#onOpen} or
+     * {@link StreamHandler#onClose}. Data written in the meantime is sent once the stream is open.
      */
     Stream connect(Door door, StreamHandler handler);
 
     /**
-     * Accepts streams that others open to {@code door}. A node may have several.
+     * Starts accepting streams. A node may have several listeners.
      *
-     * @throws java.io.UncheckedIOException when the address is taken, or is none of this machine; the message names it
+     * @throws java.io.UncheckedIOException if the address is in use or is not local
      */
     Listener listen(Door door, StreamAcceptor acceptor);
 
@@ -31,36 +31,33 @@ public interface Net {
     }
 
     /**
-     * Says how streams are secured from now on that go by {@link Transport#TLS}; those that are open stay as they are.
-     * A door for TLS wants this to be said first.
+     * Configures TLS for new {@link Transport#TLS} streams. Must be called before a TLS listener is opened.
      *
-     * @throws IllegalArgumentException when that cannot be, such as with a file that holds no certificate; the message
-     *     says why, and all is as it was
+     * @throws IllegalArgumentException if the settings are invalid; the previous settings then stay in effect
      */
     void secure(TlsSettings settings);
 
     /**
-     * Says that whoever connects from {@code host}, an address of this machine, stands where this node does: a process
-     * that speaks for it, and opens streams without this interface. To the doors of other nodes they come as this node's
-     * own would, and faults concern them alike.
+     * Attributes connections from the local address {@code host} to this node, so that faults apply to them. Used for a
+     * server process, which opens its own sockets.
      */
     default void speakFrom(String host) {
         throw new UnsupportedOperationException("This network cannot assign the source address " + host);
     }
 
-    /** An open door. */
+    /** A handle to an open listener. */
     interface Listener {
-        /** The address with the port that was chosen when 0 was asked for. */
+        /** Returns the bound address, including the chosen port if 0 was requested. */
         Address address();
 
-        /** Accepts no more; streams already accepted live on. */
+        /** Stops accepting. Accepted streams stay open. */
         void close();
     }
 
-    /** Decides who handles a stream that another side opened. */
+    /** Creates the handler for an accepted stream. */
     @FunctionalInterface
     interface StreamAcceptor {
-        /** Called once per stream, before any of its bytes. The stream is open. */
+        /** Called once for each open stream, before any data is delivered. */
         StreamHandler onAccept(Stream stream);
     }
 }

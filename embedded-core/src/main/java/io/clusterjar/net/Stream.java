@@ -1,54 +1,41 @@
 package io.clusterjar.net;
 
-/**
- * One side of an ordered, reliable stream of bytes, as TCP gives it. Used on the node's own thread only.
- */
+/** One end of an ordered, reliable byte stream with TCP semantics. Confined to the node's thread. */
 public interface Stream {
-    /**
-     * Queues bytes for the other side and tries to send them. The bytes are taken before this returns; the array may be
-     * reused. Ignored when the stream is closed.
-     */
+    /** Queues bytes for sending. The caller may reuse the array afterwards. Does nothing if the stream is closed. */
     void write(byte[] bytes, int offset, int length);
 
-    /**
-     * {@link #write} for the first {@code length} bytes of an array that is the stream's from now on: what it has to keep
-     * need not be copied.
-     */
+    /** Like {@link #write}, but takes ownership of the array to avoid a copy. */
     default void takeOver(byte[] bytes, int length) {
         write(bytes, 0, length);
     }
 
-    /** Lets go what was used to write and is not used now: nothing may be written for long. */
+    /** Releases unused write buffers of an idle stream. */
     default void shrink() {}
 
-    /** How many written bytes have not left this side yet. */
+    /** Returns the number of bytes written but not yet sent. */
     long queuedBytes();
 
-    /** Sends what is queued, then closes. The handler of this side hears no more. */
+    /** Sends the queued data, then closes. The handler receives no further callbacks. */
     void close();
 
     /**
-     * Closes at once, as a process does that closes its socket: what the kernel has taken still arrives, followed by
-     * the end of the stream; what is queued on this side is lost. The other side sees a reset only as TCP wants it:
-     * where bytes had come from it that nobody read. The handler of this side hears no more.
+     * Closes like {@code close(2)}: data already in the kernel is delivered, followed by end of stream, and queued data
+     * is lost. The peer sees a reset only if received data was unread. The handler receives no further callbacks.
      */
     void closeNow();
 
-    /**
-     * Closes at once: what is queued is lost and the other side sees a reset. The handler of this side hears no more.
-     */
+    /** Discards queued data and resets the connection. The handler receives no further callbacks. */
     void reset();
 
-    /** Whether bytes may still be written. */
+    /** Returns true if the stream accepts writes. */
     boolean isOpen();
 
-    /** The address of this side. */
     Address local();
 
-    /** The address of the other side. */
     Address remote();
 
-    /** The name by which the network knows who stands at the other side, such as a client view or another node. */
+    /** Returns the peer's endpoint name, such as that of a client view or a node. */
     String other();
 
     /**
@@ -59,30 +46,26 @@ public interface Stream {
         return false;
     }
 
-    /** What the stream carries. */
     StreamPlane plane();
 
     /**
-     * Whether this side takes what the other one sends; it does from the beginning. What it does not take stays with the
-     * other side, as TCP has it, once what is under way has come.
+     * Enables or disables reading, which is initially enabled. Data in flight still arrives; the rest backs up at the
+     * peer.
      */
     default void receive(boolean wanted) {}
 
     /**
-     * Asks the other side, when it has been silent, whether it is still there; a stream that it does not answer ends
-     * with {@link CloseCause#TIMED_OUT}.
+     * Configures TCP keepalive. If the peer does not respond, the stream ends with {@link CloseCause#TIMED_OUT}.
      *
-     * @param idleMs silence before it is asked; 0: never
-     * @param intervalMs time between two questions
-     * @param probes questions without an answer after which the stream ends
+     * @param idleMs idle time before the first probe, or 0 to disable keepalive
+     * @param probes unanswered probes after which the stream ends
      */
     default void keepAlive(long idleMs, long intervalMs, int probes) {}
 
     /**
-     * {@link #keepAlive(long, long, int)} as Redis wants it: after {@code seconds} of silence it asks three times, a
-     * third of them apart.
+     * Configures keepalive like Redis' {@code anetKeepAlive}: three probes, {@code seconds / 3} apart.
      *
-     * @param seconds 0: as the machine does by itself, which is after hours
+     * @param seconds idle time before the first probe, or 0 for the Linux default of two hours
      */
     default void keepAlive(int seconds) {
         if (seconds == 0) {
@@ -93,14 +76,13 @@ public interface Stream {
     }
 
     /**
-     * The address under which the other side reaches {@code node}: a client that stands behind a view of its own is
-     * told the view's ports. The identity for all others.
+     * Returns the address at which the peer reaches {@code node}. It differs only for a client that uses a client view.
      */
     default Address translate(Address node) {
         return node;
     }
 
-    /** The way back of {@link #translate}: the node's own address, where the other side says {@code told}. */
+    /** Reverses {@link #translate}. */
     default Address meant(Address told) {
         return told;
     }

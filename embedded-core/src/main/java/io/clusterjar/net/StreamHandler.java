@@ -1,23 +1,21 @@
 package io.clusterjar.net;
 
-/** Hears what happens on a stream, on the node's own thread. */
+/** Receives the events of a stream on the node's thread. */
 public interface StreamHandler {
     /** Returns true if the accepting side should see the stream as {@link Stream#isAdministrative administrative}. */
     default boolean connectsAsAdministrator() {
         return false;
     }
 
-    /** A stream that this side opened is connected. Not called for accepted streams. */
+    /** Called when an outgoing stream has connected. Not called for accepted streams. */
     default void onOpen(Stream stream) {}
 
-    /**
-     * Bytes arrived. They are valid only during the call: what is not consumed must be copied.
-     */
+    /** Called when data arrives. The bytes are valid only during the call. */
     void onData(Stream stream, byte[] bytes, int offset, int length);
 
-    /** The stream ended from outside: the other side closed, a fault cut it, or it could not be opened. */
+    /** Called when the peer or a fault ends the stream, or when the connect fails. */
     void onClose(Stream stream, CloseCause cause);
 
-    /** What had been queued because the other side was slow has all been sent. */
+    /** Called when data that had backed up behind a slow peer has all been sent. */
     default void onDrained(Stream stream) {}
 }

@@ -1,8 +1,8 @@
 package io.clusterjar.net;
 
-/** What a stream carries. Faults are spoken of by plane: "gossip is fine but replication is dead". */
+/** The type of traffic on a stream. A fault can affect some planes only, such as replication but not gossip. */
 public enum StreamPlane {
-    /** Clients' commands, and what a node sends as a client of another ({@code MIGRATE}). */
+    /** Client commands, including those that one node sends to another ({@code MIGRATE}). */
     CLIENT,
     /** Cluster bus packets between nodes. */
     BUS,

@@ -1,20 +1,19 @@
 package io.clusterjar.net;
 
 /**
- * How a node secures its streams, as Redis' parameters say it. Files are those of the machine; an empty text says
- * nothing.
+ * A node's {@code tls-*} parameters. Paths refer to the real file system, and an empty string means unset.
  *
- * @param server what it shows to those who connect to it
- * @param client what it shows where it connects itself; with an empty certificate as {@code server}
- * @param connects whether the node connects by TLS itself, {@code tls-cluster} or {@code tls-replication}
- * @param caFile certificates of those whom it trusts, {@code tls-ca-cert-file}
- * @param caDirectory a directory of such files, {@code tls-ca-cert-dir}
- * @param clients whether clients have to show a certificate, {@code tls-auth-clients}
- * @param protocols as in {@code TLSv1.2 TLSv1.3}
- * @param ciphers for TLS 1.2, by their names in OpenSSL
- * @param cipherSuites for TLS 1.3
- * @param ownOrder whether the node's order of ciphers counts, not the client's
- * @param sessions what it remembers of sessions, so that clients come back sooner
+ * @param server the certificate for accepted connections
+ * @param client the certificate for outgoing connections; defaults to {@code server}
+ * @param connects true if {@code tls-cluster} or {@code tls-replication} is enabled
+ * @param caFile {@code tls-ca-cert-file}
+ * @param caDirectory {@code tls-ca-cert-dir}
+ * @param clients {@code tls-auth-clients}
+ * @param protocols for example {@code TLSv1.2 TLSv1.3}
+ * @param ciphers OpenSSL cipher list for TLS 1.2
+ * @param cipherSuites cipher suites for TLS 1.3
+ * @param ownOrder {@code tls-prefer-server-ciphers}
+ * @param sessions the session cache settings
  */
 public record TlsSettings(
         KeyFiles server,
@@ -28,25 +27,25 @@ public record TlsSettings(
         String cipherSuites,
         boolean ownOrder,
         Sessions sessions) {
-    /** Whether clients have to show a certificate, in the order of the configuration. */
+    /** The values of {@code tls-auth-clients}. The ordinals match the configuration values. */
     public enum Clients {
-        /** They are not asked for one. */
+        /** No client certificate is requested. */
         UNKNOWN,
-        /** They have to show one that is trusted. */
+        /** A trusted client certificate is required. */
         KNOWN,
-        /** They may come without one; one that they show has to be trusted. */
+        /** A client certificate is optional, but must be trusted if present. */
         EITHER
     }
 
     /**
-     * Who somebody is.
+     * A certificate and its private key.
      *
-     * @param certificate the file with the certificate, and those that vouch for it
-     * @param key the file with the private key
-     * @param password what the key is encrypted with
+     * @param certificate path of the certificate chain
+     * @param key path of the private key
+     * @param password passphrase of the key
      */
     public record KeyFiles(String certificate, String key, String password) {
-        /** A secret stays one. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return certificate + " with " + key;
@@ -54,10 +53,10 @@ public record TlsSettings(
     }
 
     /**
-     * What is remembered of sessions.
+     * The TLS session cache settings.
      *
-     * @param size how many; 0 for all
-     * @param timeoutS for how long, in seconds
+     * @param size maximum number of sessions, or 0 for no limit
+     * @param timeoutS session lifetime in seconds
      */
     public record Sessions(int size, int timeoutS) {}
 }

@@ -1,19 +1,16 @@
 package io.clusterjar.net;
 
-/** How bytes travel between who listens and who connects. */
+/** The transport of a listener or connection. */
 public enum Transport {
-    /** Within the world alone: nothing outside can connect, or be reached. */
+    /** The virtual network only. No external peer can connect or be reached. */
     IN_WORLD,
-    /**
-     * Over TCP where the world has real sockets; both sides may be outside. Within the world bytes take the short way,
-     * with TCP's ways.
-     */
+    /** TCP for external peers, if the runtime has real sockets. Peers in the same runtime use the virtual network. */
     TCP,
     /**
-     * As {@link #TCP}, secured as the node has said by {@link Net#secure}. Within the world nothing is encrypted: there
-     * nobody can listen but tests, and a seed gives the same bytes each time.
+     * Like {@link #TCP}, with the settings from {@link Net#secure}. Traffic on the virtual network is not encrypted, so
+     * that a seed always produces the same bytes.
      */
     TLS,
-    /** Over TCP to another process on the node's own machine: no fault of the network concerns it. */
+    /** TCP to another process on the node's own machine. Network faults do not apply. */
     OWN_MACHINE
 }

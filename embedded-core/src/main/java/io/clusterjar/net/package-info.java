@@ -1,5 +1,6 @@
 /**
- * The contract between a node and its network: addresses, planes, streams. Knows nothing of sockets or of faults.
+ * The network port of a node: {@link io.clusterjar.net.Net} opens and accepts {@link io.clusterjar.net.Stream}s, which
+ * report to a {@link io.clusterjar.net.StreamHandler}. Must not depend on sockets or on fault injection.
  */
 @NullMarked
 package io.clusterjar.net;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Buffers of one loop that are used again: of 4 KB and doubled sizes up to 64 KB, which holds a packet of gossip of a
- * large cluster.
+ * The reusable buffers of one loop, in powers of two from 4 KB to 64 KB. The largest fits a gossip packet of a large
+ * cluster.
  */
 final class BufferPool {
     private static final int SMALLEST_BYTES = 4 * 1024;
@@ -20,7 +20,7 @@ final class BufferPool {
         }
     }
 
-    /** A buffer of at least so many bytes, with anything in it. */
+    /** Returns a buffer of at least {@code minimumBytes}, with undefined content. */
     byte[] take(int minimumBytes) {
         int size = sizeFor(minimumBytes);
         if (size >= SIZES) {
@@ -30,7 +30,7 @@ final class BufferPool {
         return kept.isEmpty() ? new byte[SMALLEST_BYTES << size] : kept.remove(kept.size() - 1);
     }
 
-    /** Takes a buffer back; one that was not made here is left alone. */
+    /** Returns a buffer to the pool. Ignores buffers of other sizes. */
     void give(byte[] buffer) {
         int size = sizeFor(buffer.length);
         if (size < SIZES && buffer.length == SMALLEST_BYTES << size) {
@@ -45,11 +45,11 @@ final class BufferPool {
         try {
             kept.add(buffer);
         } catch (OutOfMemoryError e) {
-            return; // whoever gives something back cannot be the one who needs memory: the buffer is garbage
+            return; // releasing must not fail; leave the buffer to the garbage collector
         }
     }
 
-    /** The index of the smallest size that holds so many bytes. */
+    /** Returns the smallest size class that holds {@code bytes}. */
     private static int sizeFor(int bytes) {
         return bytes <= SMALLEST_BYTES ? 0 : 32 - Integer.numberOfLeadingZeros((bytes - 1) / SMALLEST_BYTES);
     }

@@ -4,7 +4,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** How questions are asked and failures handed back unchanged where they are unchecked. */
+/**
+ * Helpers that run tasks and propagate their failures. Checked exceptions are wrapped in {@code CompletionException}.
+ */
 final class Calls {
     private Calls() {}
 
@@ -18,7 +20,10 @@ final class Calls {
         }
     }
 
-    /** Runs a task; what it threw, or null. Not all languages say which checked exceptions they throw. */
+    /**
+     * Runs a task and returns its failure, or null. Also catches the undeclared checked exceptions of other JVM
+     * languages.
+     */
     static @Nullable Throwable thrownBy(Runnable task) {
         try {
             task.run();

@@ -9,38 +9,36 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The time of a world: it runs with real time, faster, or not at all, and can be advanced from event to event. Every
- * node's clock follows it, with its own skew and drift. Any thread may read and change it, but nodes' own callbacks may
- * not advance it.
+ * The base time of a runtime. It can follow real time, run faster, be frozen, or be advanced from event to event. Each
+ * node's clock adds its own skew and drift. Thread-safe, but a node's callbacks must not advance it.
  *
- * <p>Monotonic time never jumps. Wall time is set when the machine's is, for as long as this runs as real time does and
- * nobody has ever changed that.
+ * <p>Monotonic time never jumps. Wall time follows steps of the system clock until a test first changes the clock.
  */
 public final class ClusterTime {
     private static final long NANOS_PER_MILLI = 1_000_000;
-    /** The machine's clock was set when it differs by more. What is less must not make time go back and forth. */
+    /**
+     * A larger difference counts as a step of the system clock. Smaller ones are ignored, so that time does not jitter.
+     */
     private static final long SET_NS = 1_000_000_000;
-    /** How often the machine's clock is looked at, when anything happens at all. */
+    /** Minimum interval between checks of the system clock. */
     private static final long LOOK_EVERY_NS = 1_000_000_000;
 
     private static final long NEVER = Long.MAX_VALUE;
 
     private final World world;
-    /** The machine's wall clock in milliseconds. Tests put one here that they can set. */
+    /** The system's wall clock in milliseconds. Tests replace it. */
     volatile LongSupplier machine = System::currentTimeMillis;
-    /** When the machine's clock is looked at next, in base time. */
+    /** Base time of the next check of the system clock. */
     volatile long nextLookNs;
 
     private volatile long epochNs;
     private volatile Anchor anchor;
     private volatile double speed;
     private volatile boolean frozen;
-    /** Passages through time that have begun and not ended. */
+    /** Number of clock advances in progress. */
     private int passages;
 
-    /**
-     * Base time is {@code baseNs} at real time {@code realNs} and grows with {@code speed} from there.
-     */
+    /** Base time equals {@code baseNs} at real time {@code realNs}, and grows by {@code speed} from there. */
     private record Anchor(long baseNs, long realNs, double speed) {
         long at(long realNowNs) {
             return speed == 0 ? baseNs : baseNs + (long) ((realNowNs - realNs) * speed);
@@ -55,13 +53,13 @@ public final class ClusterTime {
         this.anchor = new Anchor(0, wall.realNs(), speed);
     }
 
-    /** Base time in nanoseconds since the world began. */
+    /** Returns the base time since the runtime started. */
     public long nowNs() {
         Anchor current = anchor;
         return current.speed == 0 ? current.baseNs : current.at(System.nanoTime());
     }
 
-    /** Base wall time in milliseconds since the epoch: what a node's clock shows that is neither skewed nor drifts. */
+    /** Returns the base wall time in epoch milliseconds, without any node's skew or drift. */
     public long nowMs() {
         long nowNs = nowNs();
         follow(nowNs);
@@ -69,8 +67,8 @@ public final class ClusterTime {
     }
 
     /**
-     * Looks now and then whether somebody has set the machine's wall clock, as NTP does, or whether the machine slept.
-     * Called by whoever has something to do, so that nobody wakes for it.
+     * Periodically detects steps of the system clock, such as by NTP or a suspend. Only active threads call it, so that
+     * no thread wakes for this check.
      */
     void follow(long nowNs) {
         if (nowNs >= nextLookNs) {
@@ -78,13 +76,13 @@ public final class ClusterTime {
         }
     }
 
-    /** Needs no memory: loops come here in whatever state the JVM is. */
+    /** Allocates nothing, because loops call it even when the heap is full. */
     private synchronized void look() {
         long beforeNs = nowNs();
-        long wallNs = (machine.getAsLong() + 1) * NANOS_PER_MILLI; // never behind it
+        long wallNs = (machine.getAsLong() + 1) * NANOS_PER_MILLI; // round up, so as never to lag behind
         long afterNs = nowNs();
         if (nextLookNs == NEVER || !isReal() || afterNs - beforeNs > NANOS_PER_MILLI) {
-            return; // or others had the processor in between: the next one looks again
+            return; // detached, or preempted between the reads; the next call retries
         }
         nextLookNs = afterNs + LOOK_EVERY_NS;
         if (Math.abs(wallNs - afterNs - epochNs) > SET_NS) {
@@ -92,26 +90,25 @@ public final class ClusterTime {
         }
     }
 
-    /** Time is a test's own from now on: the machine's clock has no part in it any more. */
+    /** Stops following the system's wall clock permanently. */
     private synchronized void leaveMachine() {
         nextLookNs = NEVER;
     }
 
-    /** How many times faster than real time it runs when it is not frozen; 0 in a world that is stepped. */
+    /** Returns the speed that applies when the clock is not frozen, or 0 in virtual time. */
     public double unfrozenSpeed() {
         return speed;
     }
 
-    /** How many times faster than real time it runs; 0 when frozen. */
+    /** Returns the speed relative to real time, or 0 if frozen. */
     public double speed() {
         return frozen ? 0 : speed;
     }
 
     /**
-     * Runs from now on {@code factor} times as fast as real time, or, when it is frozen, from the moment at which it
-     * runs again.
+     * Sets the speed relative to real time. A frozen clock stays frozen.
      *
-     * @param factor more than 0, at most 1,000,000
+     * @param factor greater than 0 and at most 1,000,000
      */
     public void speed(double factor) {
         if (!(factor > 0 && factor <= 1_000_000)) {
@@ -128,7 +125,7 @@ public final class ClusterTime {
         });
     }
 
-    /** Stands still until {@link #unfreeze} or {@link #advance}. Freezing twice is fine. */
+    /** Stops the clock until {@link #unfreeze}. It can still be advanced. Idempotent. */
     public void freeze() {
         world.requireRealTime("freeze");
         requireOwn("frozen");
@@ -136,7 +133,7 @@ public final class ClusterTime {
         freeze(true);
     }
 
-    /** Goes on, as fast as before it was frozen. */
+    /** Resumes at the previous speed. */
     public void unfreeze() {
         world.requireRealTime("unfreeze");
         freeze(false);
@@ -149,10 +146,10 @@ public final class ClusterTime {
         });
     }
 
-    /** Drops the anchor here and now. At a safepoint. */
+    /** Sets a new anchor at the current time. Called at a safepoint. */
     private void drop() {
         double next = frozen || passages > 0 ? 0 : limitedSpeed();
-        if (next != 0 || anchor.speed != 0) { // else it lies still, and goes on so
+        if (next != 0 || anchor.speed != 0) { // a clock that stays stopped needs no new anchor
             anchor = new Anchor(nowNs(), System.nanoTime(), next);
         }
     }
@@ -168,14 +165,13 @@ public final class ClusterTime {
         }
     }
 
-    /** Whether it stands still. */
     public boolean isFrozen() {
         return frozen || speed == 0;
     }
 
     /**
-     * Passes through {@code duration} as fast as the machine can: everything that is due in it happens, in order,
-     * before this returns. Real clients are served in between.
+     * Advances by {@code duration} as fast as possible, running all due events in order. Real clients are served in
+     * between.
      */
     public void advance(Duration duration) {
         if (duration.isNegative()) {
@@ -186,9 +182,9 @@ public final class ClusterTime {
     }
 
     /**
-     * Advances until {@code condition} holds, which is asked after each event while all nodes stand still.
+     * Advances until {@code condition} holds. It is evaluated at a safepoint after each event.
      *
-     * @return whether it held within {@code max}
+     * @return true if the condition held within {@code max}
      */
     public boolean advanceUntil(BooleanSupplier condition, Duration max) {
         if (max.isNegative()) {
@@ -204,18 +200,18 @@ public final class ClusterTime {
         leaveMachine();
     }
 
-    /** Whether it runs as real time does. */
     boolean isReal() {
         return anchor.speed == 1;
     }
 
-    /** Lets everybody do what there is to do at this moment. */
+    /** Runs all work that is due now, without advancing. */
     public void settle() {
         world.advance(0, () -> false);
     }
 
     /**
-     * Nodes outside live by their own clocks: they would seem to be silent to those inside, or those inside to them.
+     * Rejects a clock change while external nodes are connected. They run in real time, so each side would time out the
+     * other.
      */
     private void requireOwn(String what) {
         if (!world.hasOpenBus()) {
@@ -230,14 +226,12 @@ public final class ClusterTime {
         }
     }
 
-    /** Base wall time at base time 0, in nanoseconds since 1970: another one once the machine's clock was set. */
+    /** Returns the wall time at base time 0, in epoch nanoseconds. It changes when the system clock steps. */
     public long epochNs() {
         return epochNs;
     }
 
-    /**
-     * Real milliseconds until base time reaches {@code atNs}, rounded up; {@link Long#MAX_VALUE} when it never does.
-     */
+    /** Returns the real milliseconds until base time {@code atNs}, rounded up, or {@link Long#MAX_VALUE} for never. */
     long realMsUntil(long atNs) {
         Anchor current = anchor;
         if (current.speed == 0 || atNs == TimerHeap.NONE) {
@@ -247,9 +241,7 @@ public final class ClusterTime {
         return remainingNs <= 0 ? 0 : (long) Math.ceil(remainingNs / current.speed / NANOS_PER_MILLI);
     }
 
-    /**
-     * Real time has no effect until {@link #release}: a passage begins, and moves it by {@link #leap}. At a safepoint.
-     */
+    /** Stops the clock until {@link #release}, so that only {@link #leap} moves it. Called at a safepoint. */
     void hold() {
         passages++;
         drop();
@@ -260,7 +252,7 @@ public final class ClusterTime {
         anchor = new Anchor(Math.max(toNs, before.baseNs), before.realNs, 0);
     }
 
-    /** A passage has ended. At a safepoint. */
+    /** Called at a safepoint. */
     void release() {
         passages--;
         drop();

@@ -6,17 +6,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Threads that do pieces of work side by side, for runs that share nothing. */
+/** Runs independent tasks in parallel on temporary threads. */
 public final class Crew {
     private static final int MAX_THREADS = 256;
 
     private Crew() {}
 
     /**
-     * Takes pieces from {@code next} until it gives null, and does them on {@code threads} threads, of which the
-     * caller's is one. Returns when all are done.
+     * Runs tasks from {@code next} on {@code threads} threads, including the caller's, and waits for them.
      *
-     * @param next gives the next piece; asked by one thread at a time
+     * @param next supplies the next task, or null at the end; called by one thread at a time
      */
     public static void work(String name, int threads, Supplier<@Nullable Runnable> next) {
         if (threads < 1 || threads > MAX_THREADS) {

@@ -13,46 +13,41 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Makes the disks of a deployment's nodes. Each node gets one, which it keeps through its lives; the deployment closes
- * them at its end. Equal ones keep files in the same place.
+ * Creates the disks of a deployment's nodes. A node keeps its disk across restarts, and the deployment closes it. Equal
+ * instances use the same location.
  */
 public interface Disks {
     /**
-     * The disk of the node of that name.
+     * Opens the disk of the named node.
      *
-     * @param memory what files may take that are kept in memory
-     * @throws java.io.UncheckedIOException when it cannot be had
+     * @param memory the budget for in-memory files
+     * @throws java.io.UncheckedIOException if the disk cannot be opened
      */
     Disk disk(String node, Memory memory);
 
     /**
-     * A disk for what the deployment itself has to keep, beside those of its nodes; nothing where all is gone at its
-     * end.
+     * Opens a disk for the deployment's own metadata, or returns empty if nothing outlives the deployment.
      *
-     * @throws java.io.UncheckedIOException when it cannot be had
+     * @throws java.io.UncheckedIOException if the disk cannot be opened
      */
     default Optional<Disk> ownDisk() {
         return directory().map(FileDisk::new);
     }
 
-    /** The directory of this machine that the files are in, if they are in one. */
+    /** Returns the persistent directory, if there is one. */
     default Optional<Path> directory() {
         return Optional.empty();
     }
 
-    /** Nodes keep their files in the memory of this JVM, and nothing is left behind. */
+    /** Returns disks that keep files on the heap. */
     static Disks memory() {
         return new InMemory();
     }
 
-    /** The deployment has ended: what was only for it goes. */
+    /** Deletes temporary files after the deployment has closed. */
     default void end() {}
 
-    /**
-     * Nodes keep their files in a directory of this machine that is made now, and gone at the end.
-     *
-     * @param name part of the directory's name
-     */
+    /** Returns disks in a new temporary directory, whose name includes {@code name}. */
     static Disks scratch(String name) {
         try {
             return new Scratch(Files.createTempDirectory(name.replaceAll("[^\\w.-]", "_")));
@@ -61,11 +56,6 @@ public interface Disks {
         }
     }
 
-    /**
-     * {@link #scratch(String)}.
-     *
-     * @param path where the nodes' directories are
-     */
     record Scratch(Path path) implements Disks {
         @Override
         public Disk disk(String node, Memory memory) {
@@ -84,12 +74,11 @@ public interface Disks {
         }
     }
 
-    /** Nodes keep their files in a sub-directory each. */
+    /** Returns disks that use one subdirectory per node. */
     static Disks directory(Path directory) {
         return new InDirectory(directory);
     }
 
-    /** {@link #memory()}. */
     record InMemory() implements Disks {
         @Override
         public Disk disk(String node, Memory memory) {
@@ -97,11 +86,6 @@ public interface Disks {
         }
     }
 
-    /**
-     * {@link #directory(Path)}.
-     *
-     * @param path where the nodes' directories are
-     */
     record InDirectory(Path path) implements Disks {
         @Override
         public Disk disk(String node, Memory memory) {

@@ -10,11 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What takes long and touches no node, such as making files last: begun in order, on threads of its own, which begin
- * when no other is free: so no node waits for the disk of another. Any thread; nothing here waits for a safepoint.
+ * A thread pool for slow tasks that access no node state, such as fsync. Tasks start in order. A thread is added when
+ * none is idle, so that one node's disk does not delay another. Thread-safe; never waits for a safepoint.
  *
- * <p>Nodes wait for what is done here, so its threads live on whatever happens: they wait by monitors, which need no
- * memory of the heap.
+ * <p>Nodes wait for these tasks, so the threads must survive any failure. They block on monitors, which do not
+ * allocate.
  */
 final class Errands {
     private static final Logger LOG = LazyLogger.of(Errands.class);
@@ -30,7 +30,7 @@ final class Errands {
         this.threadName = threadName;
     }
 
-    /** Has {@code errand} done. Ignored once this is closed. */
+    /** Submits a task. Does nothing after {@link #close}. */
     synchronized void add(Runnable errand) {
         if (closed) {
             return;
@@ -42,14 +42,14 @@ final class Errands {
         }
     }
 
-    /** With too few threads the others do it all; without any, the errand is as if it had never come. */
+    /** Adds a thread. If that fails, the existing threads run the task; if there are none, the task is rejected. */
     private void startThread() {
         Thread thread = new Thread(this::run, threads.isEmpty() ? threadName : threadName + threads.size());
         thread.setDaemon(true);
         threads.add(thread);
         try {
             thread.start();
-        } catch (OutOfMemoryError e) { // there is no room for another thread
+        } catch (OutOfMemoryError e) { // cannot create a native thread
             threads.remove(thread);
             if (threads.isEmpty()) {
                 waiting.removeLast();
@@ -69,13 +69,13 @@ final class Errands {
         }
     }
 
-    /** Waits for the next errand; null when there will be none. */
+    /** Waits for the next task. Returns null once the pool is closed and empty. */
     private synchronized @Nullable Runnable next() {
         while (waiting.isEmpty() && !closed) {
             try {
                 wait();
             } catch (InterruptedException e) {
-                assert !Thread.currentThread().isInterrupted(); // it is meant for nobody here
+                assert !Thread.currentThread().isInterrupted(); // pool threads ignore interrupts
             }
         }
         Runnable next = waiting.poll();
@@ -88,7 +88,7 @@ final class Errands {
         notifyAll();
     }
 
-    /** Waits until all is done; whether there was anything. */
+    /** Waits for all tasks, and returns true if there were any. */
     synchronized boolean await() {
         boolean busy = running > 0 || !waiting.isEmpty();
         boolean interrupted = false;
@@ -105,7 +105,7 @@ final class Errands {
         return busy;
     }
 
-    /** Does what is left and ends the threads. */
+    /** Runs the remaining tasks and stops the threads. */
     void close() {
         List<Thread> last;
         synchronized (this) {

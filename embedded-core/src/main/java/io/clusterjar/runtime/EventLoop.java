@@ -14,17 +14,16 @@ import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One loop: its nodes, their timers, what other loops and threads send, and the sockets. It owns no thread: a live
- * world pumps it on one, a stepped world on the caller's, and an advance of time pumps all loops on one thread while
- * the others stand still.
+ * An event loop with its nodes, timers, task queues and sockets. It owns no thread. {@link LiveWorld} runs it on a
+ * dedicated thread and {@link SteppedWorld} on the caller's. A clock advance runs all loops on one thread.
  */
 final class EventLoop implements Lane {
-    /** How often one turn waits for memory, which takes a second, before what needs it fails. */
+    /** Limits an iteration's waiting for memory to one second in total. The allocation then fails. */
     private static final int MAX_RESTS_A_TURN = 100;
 
     private static final int INBOX_CHUNK = 256;
     private static final long TRACE_PRIME = 0x9E3779B97F4A7C15L;
-    /** The nodes of a cluster have much to say at the same moments: what some say is heard before others speak. */
+    /** Nodes often send at the same instant. The limit lets their messages be consumed before more timers fire. */
     private static final int MAX_TIMERS_A_TURN = 8;
 
     private static final int MIN_TRACED_IN_STRIPES = 256;
@@ -46,12 +45,10 @@ final class EventLoop implements Lane {
     private final BufferPool buffers = new BufferPool();
     private ArrayList<NodeHost> touched = new ArrayList<>();
     private ArrayList<NodeHost> ending = new ArrayList<>();
-    /**
-     * Nodes that have failed and are to end: linked by themselves, for what failed for want of memory must end without.
-     */
+    /** Failed nodes awaiting termination. The list is intrusive, so that it works when the heap is full. */
     private @Nullable NodeHost firstDoomed;
 
-    /** Null where loops are stepped: what happens there must not depend on the heap. */
+    /** Null in virtual time, where behaviour must not depend on the heap. */
     private final @Nullable Reserve reserve;
 
     private boolean shortOfMemory;
@@ -64,7 +61,7 @@ final class EventLoop implements Lane {
     private boolean inTurn;
     private long deadlineBeforeVisitNs;
 
-    /** Hears of tasks that failed and belong to no node. */
+    /** Receives the failures of tasks that belong to no node. */
     interface Trouble {
         void onTaskFailed(EventLoop loop, Throwable failure);
     }
@@ -88,16 +85,16 @@ final class EventLoop implements Lane {
         long read = time.nowNs();
         time.follow(read);
         if (read > nowNs) {
-            NOW_NS.setRelease(this, read); // who reads it elsewhere need not see it at once
+            NOW_NS.setRelease(this, read); // other threads may see the new value late
         }
     }
 
-    /** What happened on this loop, as one number; only where it is stepped. */
+    /** Returns a hash of all events on this loop. Maintained only in virtual time. */
     long traceHash() {
         return traceHash;
     }
 
-    /** Something happened to the party of this number. */
+    /** Adds an event of the given node to the trace hash. */
     void trace(int ordinal) {
         if (traced) {
             traceHash = mixed(traceHash, nowNs ^ (long) ordinal << 48);
@@ -112,7 +109,7 @@ final class EventLoop implements Lane {
         long hash = traceHash ^ lengthBytes;
         int at = 0;
         if (lengthBytes >= MIN_TRACED_IN_STRIPES) {
-            // Four sums that do not wait for each other: most of what is traced is gossip of large clusters.
+            // Four independent hashes pipeline better. Most traced data is the gossip of large clusters.
             long a = hash;
             long b = ~hash;
             long c = hash >>> 1;
@@ -138,7 +135,7 @@ final class EventLoop implements Lane {
         return (Long.rotateLeft(hash, 23) ^ value) * TRACE_PRIME;
     }
 
-    /** Turns so far; an idle loop does not count on. Any thread. */
+    /** Returns the number of iterations that did work. Thread-safe. */
     long turns() {
         return turns;
     }
@@ -147,7 +144,7 @@ final class EventLoop implements Lane {
         return inTurn;
     }
 
-    /** Hands a task over from any thread. */
+    /** Submits a task from any thread. */
     void post(Runnable task) {
         inbox.offer(task);
         if (sleeping && poller != null) {
@@ -155,7 +152,7 @@ final class EventLoop implements Lane {
         }
     }
 
-    /** Hands over what somebody on the loop waits for: when there is no memory for it now, it waits until there is. */
+    /** Submits a task that must not be lost, retrying until there is memory for it. */
     void postSurely(Runnable task) {
         while (true) {
             try {
@@ -177,7 +174,7 @@ final class EventLoop implements Lane {
     public void hand(Lane receiver, Runnable task) {
         try {
             pass((EventLoop) receiver, task);
-        } catch (OutOfMemoryError e) { // nothing has changed: a queue makes room first
+        } catch (OutOfMemoryError e) { // safe to retry: a queue grows before it changes
             awaitMemory();
             pass((EventLoop) receiver, task);
         }
@@ -227,7 +224,7 @@ final class EventLoop implements Lane {
         buffers.give(buffer);
     }
 
-    /** A node lives here from now on. Makes room for what each may need, so that a turn needs no memory to end. */
+    /** Adds a node. Preallocates list capacity, so that ending an iteration allocates nothing. */
     void admit(NodeHost host) {
         hosts.add(host);
         touched.ensureCapacity(hosts.size() * 2);
@@ -246,7 +243,7 @@ final class EventLoop implements Lane {
         return !inbox.isEmpty() || !ready.isEmpty() || !touched.isEmpty() || firstDoomed != null || !slices.isEmpty();
     }
 
-    /** One turn over everything but sockets; returns how much was done. */
+    /** Runs one iteration without polling the sockets, and returns the amount of work done. */
     int turn() {
         shortOfMemory = false;
         rests = 0;
@@ -254,7 +251,7 @@ final class EventLoop implements Lane {
         return rest();
     }
 
-    /** One turn that begins with the sockets. */
+    /** Polls the sockets, then runs one iteration. */
     int turnWithSockets() {
         slices.makeDue(nowNs);
         int sockets = pollSockets();
@@ -270,7 +267,7 @@ final class EventLoop implements Lane {
             if (!hasMemory() || !poller.selectNow()) {
                 return 0;
             }
-            readTime(); // after what comes in now was sent, as its sender's clock shows
+            readTime(); // after the poll, so that the time is not earlier than the client's send time
             return poller.handleReady();
         } catch (Throwable e) {
             trouble.onTaskFailed(this, e);
@@ -334,7 +331,7 @@ final class EventLoop implements Lane {
         }
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time counts; others only read
+    @SuppressWarnings("NonAtomicVolatileUpdate") // single writer
     private void countTurn() {
         turns++;
     }
@@ -354,16 +351,16 @@ final class EventLoop implements Lane {
         return ended;
     }
 
-    // ---- nodes that failed
+    // ---- failed nodes
 
-    /** All nodes of this loop fail, for what went wrong belongs to none of them. Needs no memory. */
+    /** Fails all nodes of this loop after an error that belongs to none of them. Allocates nothing. */
     void failAll(Throwable cause) {
         for (int i = 0; i < hosts.size(); i++) {
             hosts.get(i).failed(cause);
         }
     }
 
-    /** A node has failed: it ends at the end of the turn. Needs no memory. */
+    /** Schedules a failed node for termination at the end of the iteration. Allocates nothing. */
     void doom(NodeHost host) {
         host.nextDoomed = firstDoomed;
         firstDoomed = host;
@@ -377,23 +374,21 @@ final class EventLoop implements Lane {
             try {
                 host.bury();
             } catch (OutOfMemoryError e) {
-                doom(host); // not even enough to end it: it is tried again
+                doom(host); // retry in the next iteration
                 fails = true;
                 shortOfMemory = true;
             }
         }
     }
 
-    /**
-     * Whether there is so little memory that nothing can begin, or end: a moment's rest does more than another attempt.
-     */
+    /** Returns true if this iteration lacked memory. The caller should back off before the next one. */
     boolean isShortOfMemory() {
         return shortOfMemory;
     }
 
     /**
-     * There was none for what a node cannot be without, such as its next timer: all stand still for a moment, and it is
-     * tried again. Throws {@code error} when that has been in vain for too long.
+     * Blocks the loop briefly before an essential allocation, such as a timer, is retried. Rethrows {@code error} once
+     * the retries are exhausted.
      */
     void awaitMemory(OutOfMemoryError error) {
         if (reserve == null || rests == MAX_RESTS_A_TURN) {
@@ -403,7 +398,7 @@ final class EventLoop implements Lane {
         Reserve.rest();
     }
 
-    /** Whether there is memory to begin something. Where there is none, all stays as it is until there is. */
+    /** Returns true if there is enough memory to start a task. Otherwise pending work stays queued. */
     private boolean hasMemory() {
         if (reserve == null || reserve.isThere()) {
             return true;
@@ -412,7 +407,7 @@ final class EventLoop implements Lane {
         return false;
     }
 
-    /** Waits in the selector until something happens, then handles the sockets that are ready. */
+    /** Blocks in the selector until there is work, then handles the ready sockets. */
     int sleep() {
         Poller sockets = Objects.requireNonNull(poller);
         sleeping = true;
@@ -445,13 +440,13 @@ final class EventLoop implements Lane {
         }
     }
 
-    /** A guest has come in while this loop sleeps. */
+    /** Called when an in-process caller has taken the lease of this sleeping loop. */
     void beginVisit() {
         readTime();
         deadlineBeforeVisitNs = timers.nextNs();
     }
 
-    /** The guest leaves; the loop is woken when it has something to do that it does not know of. */
+    /** Returns the lease, and wakes the loop if the caller added work or an earlier timer. */
     void endVisit() {
         boolean wake = hasWork() || timers.nextNs() < deadlineBeforeVisitNs;
         lease.leave();
@@ -464,7 +459,7 @@ final class EventLoop implements Lane {
         timers.removeIf(timer -> timer.host == host);
     }
 
-    /** The host's clock changed its pace: its timers move. */
+    /** Recomputes a node's timer deadlines after its clock rate has changed. */
     void rebase(NodeHost host) {
         for (Scheduled timer : timers.snapshot()) {
             if (timer.host == host) {
@@ -474,7 +469,9 @@ final class EventLoop implements Lane {
         timers.reorder();
     }
 
-    /** Takes what was posted and never run; after the end of the world. */
+    /**
+     * Passes posted tasks that never ran to {@code abandoned}, and clears all queues. Called when the runtime closes.
+     */
     void drain(Consumer<Runnable> abandoned) {
         Runnable task;
         while ((task = inbox.poll()) != null) {

@@ -2,7 +2,7 @@ package io.clusterjar.runtime;
 
 import io.clusterjar.base.Memory;
 
-/** Memory that grants each claim up to a limit, whatever there is: the same in every run. */
+/** A deterministic memory budget that grants every allocation up to a fixed size, regardless of the heap. */
 record FixedMemory(long limitBytes) implements Memory {
     @Override
     public boolean lends(long bytes) {

@@ -7,26 +7,29 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 
 /**
- * The JVM's heap, as the nodes of one live world may use it: all limits are here. Keys, and files that are kept in
- * memory, are refused when {@value #KEYS_PERCENT} percent of it are in use, by whomever, requests, replies and data
- * being loaded at {@value #BUFFERS_PERCENT}; the rest is the application's. When that has taken it all, nodes stand
- * still until there is a {@link Reserve}. One claim gets a quarter of what is free below that mark, for a replica in
- * the same JVM makes the same claim, and what grows is there twice while it is copied. Any thread.
+ * The heap budget of the nodes in one real-time runtime. Thread-safe.
+ *
+ * <p>Keys and in-memory files are refused once {@value #KEYS_PERCENT} percent of the JVM's heap is in use. Requests,
+ * replies and data being loaded are refused at {@value #BUFFERS_PERCENT} percent. The rest is left to the application.
+ * If the heap fills up anyway, nodes stall until a {@link Reserve} can be allocated.
+ *
+ * <p>One allocation may take a quarter of the free space below its limit, because a replica in the same JVM repeats it,
+ * and a growing array exists twice while it is copied.
  */
 final class Heap {
     private static final int KEYS_PERCENT = 70;
     private static final int BUFFERS_PERCENT = 88;
     private static final int CLAIM_PART = 4;
-    /** Part of what is free that a node may claim without asking again. */
+    /** Divisor of the free space that a node may allocate without another heap check. */
     private static final int UNASKED_PART = 64;
-    /** Part of the heap that nodes must have been granted since the last collection for one to be worth while again. */
+    /** Divisor of the heap that must have been granted since the last collection to justify an early one. */
     private static final int GARBAGE_PART = 32;
-    /** Otherwise collecting takes at most one part in so many of the time. */
+    /** Otherwise, the pause between collections is this multiple of the last collection's duration. */
     private static final int REST_PART = 5;
-    /** Who waited for memory in vain does not begin again so soon. */
+    /** Time after a failed wait for memory during which no thread waits again. */
     private static final long IMPATIENCE_NS = 1_000_000_000;
 
-    /** As much garbage as is made at once where nothing else makes the JVM collect. */
+    /** Size of each garbage array allocated to force a collection. */
     private static final int LITTER_BYTES = 64 * 1024;
 
     private static final byte[] NOTHING = {};
@@ -34,21 +37,20 @@ final class Heap {
     private final Consumer<Runnable> beside;
     private final Runtime jvm = Runtime.getRuntime();
     private long usedWhenCollected;
-    /** What nodes were granted since. */
+    /** Bytes granted since the last collection. */
     private long grantedSince;
 
     private long nextCollectionNs = System.nanoTime();
-    /** Until then nobody waits for memory: it would be in vain. */
+    /** No thread waits for memory before this time. */
     private volatile long patientAgainNs = nextCollectionNs;
-    /** Kept for a moment, or the compiler would see that nobody needs it, and make none. */
+    /** Holds each garbage array briefly, so that the JIT cannot eliminate the allocation. */
     private volatile byte[] litter = NOTHING;
 
-    /** The heap; {@code beside} runs things on other threads, soon. */
     Heap(Consumer<Runnable> beside) {
         this.beside = beside;
     }
 
-    /** The heap as one node sees it. */
+    /** Returns the budget for one node. */
     Memory share() {
         return new Share();
     }
@@ -58,9 +60,9 @@ final class Heap {
     }
 
     /**
-     * What is in use without garbage, as far as it is worth while to find out whether it is more than
-     * {@code mostBytes}. Between two collections it is what the last one left and what nodes were granted since: so a
-     * heap that is full is not searched again and again, however much is asked for and refused.
+     * Estimates the live heap, collecting garbage if that could show it to be below {@code maxBytes}. Between
+     * collections the estimate is the last result plus later grants, so that refused requests do not cause repeated
+     * full collections.
      */
     private synchronized long usedBytesCollected(long mostBytes) {
         long beginNs = System.nanoTime();
@@ -76,10 +78,7 @@ final class Heap {
         return Math.min(usedBytes(), usedWhenCollected + grantedSince);
     }
 
-    /**
-     * Has the JVM collect. Where it was told not to heed that, by {@code -XX:+DisableExplicitGC}, it does so when new
-     * objects have no room left: they are made until it has.
-     */
+    /** Forces a collection. With {@code -XX:+DisableExplicitGC}, allocates garbage until one occurs. */
     private void collect() {
         WeakReference<Object> garbage = new WeakReference<>(new Object());
         System.gc();
@@ -88,7 +87,7 @@ final class Heap {
                 litter = new byte[LITTER_BYTES];
             }
         } catch (OutOfMemoryError e) {
-            return; // it has collected first
+            return; // the JVM collects before it throws
         } finally {
             litter = NOTHING;
         }
@@ -102,7 +101,7 @@ final class Heap {
         nextCollectionNs = System.nanoTime();
     }
 
-    /** Waits for a {@link Reserve}, unless that was in vain just now. */
+    /** Waits for a {@link Reserve}, unless such a wait has just failed. */
     private void awaitReserve() {
         if (System.nanoTime() - patientAgainNs >= 0 && !Reserve.comesBack()) {
             patientAgainNs = System.nanoTime() + IMPATIENCE_NS;
@@ -120,7 +119,7 @@ final class Heap {
     }
 
     private final class Share implements Memory {
-        /** What may be claimed before anybody looks at the heap again. */
+        /** Bytes that may be granted before the next heap check. */
         private long unaskedToLend;
 
         private long unaskedToKeep;
@@ -160,11 +159,11 @@ final class Heap {
                     try {
                         allocation.run();
                     } catch (OutOfMemoryError e) {
-                        collectSoon(); // nobody waits for it: who needs it later asks himself
+                        collectSoon(); // preallocation is optional; the consumer allocates on demand
                     }
                 });
             } catch (OutOfMemoryError e) {
-                collectSoon(); // not even a thread for it
+                collectSoon(); // cannot start a background thread
             }
         }
 
@@ -174,12 +173,12 @@ final class Heap {
             try {
                 beside.accept(task);
             } catch (OutOfMemoryError e) {
-                collectSoon(); // not even a thread for it
+                collectSoon(); // cannot start a background thread
             }
             try {
                 mine.run();
             } finally {
-                task.run(); // unless somebody has begun with it
+                task.run(); // no effect if the background thread has started it
                 join(task);
             }
         }
@@ -194,10 +193,7 @@ final class Heap {
             awaitReserve();
         }
 
-        /**
-         * Bytes that are free below the mark; garbage that nobody has collected may count as used where there is enough
-         * for the claim.
-         */
+        /** Returns the free bytes below the limit. Garbage counts as used if the allocation fits regardless. */
         private long freeFor(long bytes, int percent) {
             long markBytes = jvm.maxMemory() / 100 * percent;
             if (bytes > markBytes / CLAIM_PART) {

@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One node's network port: streams inside the world where they lead there, real sockets elsewhere. */
+/** A node's network port. Uses virtual streams for peers in the same runtime and real sockets for all others. */
 final class HostNet implements Net {
     private static final String DEFAULT_HOST = "127.0.0.1";
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
@@ -42,11 +42,11 @@ final class HostNet implements Net {
     private final EventLoop loop;
     private final List<HostDoor> doors = new ArrayList<>();
     private final List<Listener> unixListeners = new ArrayList<>();
-    /** Ports that the node will want again, though it closes their doors before it ends. */
+    /** Ports to reserve for a restart, even if the node closes their listeners before it stops. */
     private final Set<Address> wantedAgain = new LinkedHashSet<>();
 
     private int ephemeralPort = FIRST_EPHEMERAL_PORT;
-    /** Null while nobody wants TLS, whose classes are not loaded before. */
+    /** Null until TLS is configured, so that the TLS classes are loaded only on demand. */
     private @Nullable TlsLayer tls;
 
     HostNet(World world, NodeHost host, EventLoop loop) {
@@ -74,7 +74,7 @@ final class HostNet implements Net {
         return VirtualStream.connect(world.network(), host, local, target, to.at(), to.plane(), handler);
     }
 
-    /** Who listens everywhere does not come from everywhere. */
+    /** Returns the next source address, which is never a wildcard. */
     private Address nextLocal() {
         String name =
                 doors.isEmpty() ? DEFAULT_HOST : doors.get(0).address().nearby().host();
@@ -110,11 +110,11 @@ final class HostNet implements Net {
         world.speaks(from, host.endpoint());
     }
 
-    /** In virtual time there is nothing to secure. */
+    /** Does nothing in virtual time, where no traffic is encrypted. */
     @Override
     public void secure(TlsSettings settings) {
         if (loop.poller != null) {
-            // One who starts may take what another has read; one who is told anew wants it read again.
+            // A starting node may share cached contexts. A reconfiguration must read the files again.
             TlsContexts contexts = tls == null ? world.tlsContexts(settings) : new TlsContexts(settings);
             tls = new TlsLayer(contexts, (work, whenDone) -> host.aside(0, work, whenDone));
         }
@@ -173,7 +173,7 @@ final class HostNet implements Net {
         return door;
     }
 
-    /** Opens one more port for each door that clients use. At a safepoint. */
+    /** Opens a port for the view on each client listener. Called at a safepoint. */
     void openFor(ViewPorts view) {
         for (HostDoor door : doors) {
             openFor(view, door);
@@ -182,7 +182,7 @@ final class HostNet implements Net {
 
     private void openFor(ViewPorts view, HostDoor door) {
         if (door.plane != StreamPlane.CLIENT || door.sockets.isEmpty()) {
-            return; // without sockets a view is an endpoint of its own at the nodes' own addresses
+            return; // without sockets, a view uses the nodes' own addresses
         }
         Address known = view.translate(door.address);
         int port = known.equals(door.address) ? 0 : known.port();
@@ -207,7 +207,7 @@ final class HostNet implements Net {
         settle();
     }
 
-    /** The node was paused or goes on: sockets follow. */
+    /** Updates the sockets after the node was paused or resumed. */
     void refreshSockets() {
         for (HostDoor door : doors) {
             door.sockets.forEach(SocketDoor::refresh);
@@ -215,7 +215,7 @@ final class HostNet implements Net {
         host.refreshStreams();
     }
 
-    /** The node's machine lost its power: its doors neither open nor say that they are closed. */
+    /** Makes the node's ports drop connection attempts after a power loss. */
     void vanish() {
         Map<Address, List<SocketChannel>> left = new LinkedHashMap<>();
         for (HostDoor door : new ArrayList<>(doors)) {
@@ -229,14 +229,14 @@ final class HostNet implements Net {
         left.forEach((port, waiting) -> world.ports().kept().keepSilent(port, host.endpoint(), waiting));
     }
 
-    /** Keeps the ports that are open now when the node has ended, whoever closes them. At a safepoint. */
+    /** Marks the open ports to be reserved after the node stops. Called at a safepoint. */
     void keepPorts() {
         for (HostDoor door : doors) {
             door.sockets.forEach(socket -> wantedAgain.add(socket.at()));
         }
     }
 
-    /** The node died. */
+    /** Closes all listeners and reserves their ports after the node has died. */
     void close() {
         keepPorts();
         new ArrayList<>(doors).forEach(HostDoor::shut);

@@ -5,9 +5,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may touch what a loop owns: its own thread while it runs, nobody while it sleeps in its selector, or a guest: a
- * thread from outside that found it asleep and does its errand there and then. A guest that comes to a sleeping loop
- * needs no hand-over to another thread, which would cost it some ten microseconds each way.
+ * Exclusive access to a loop's state. The loop's thread holds it except while it blocks in the selector. An in-process
+ * caller can then take it and run on its own thread, which saves a thread handoff of about ten microseconds each way.
  */
 final class Lease {
     private static final int FREE = 0;
@@ -18,12 +17,12 @@ final class Lease {
     private final AtomicInteger holder = new AtomicInteger(LOOP);
     private volatile @Nullable Thread waiting;
 
-    /** A guest comes in, if the loop sleeps: not before one that has woken and waits for another guest to leave. */
+    /** Acquires the lease for an in-process caller. Fails if the loop is awake or is waiting for the lease. */
     boolean tryEnter() {
         return waiting == null && holder.compareAndSet(FREE, GUEST);
     }
 
-    /** The guest leaves. */
+    /** Releases an in-process caller's lease. */
     void leave() {
         holder.set(FREE);
         Thread loop = waiting;
@@ -32,12 +31,12 @@ final class Lease {
         }
     }
 
-    /** The loop goes to sleep. */
+    /** Releases the lease before the loop sleeps. */
     void release() {
         holder.set(FREE);
     }
 
-    /** The loop is awake, once a guest that is there has left. */
+    /** Reacquires the lease for the loop, waiting for any in-process caller to exit. */
     void acquire() {
         for (int i = 0; i < SPINS; i++) {
             if (holder.compareAndSet(FREE, LOOP)) {

@@ -13,7 +13,7 @@ final class LiveWaits {
      * The deadline of the poll whose condition this thread is evaluating. It also ends waits inside that condition,
      * such as that of an in-process client for its reply.
      */
-    @SuppressWarnings("ThreadLocalUsage") // belongs to one world, and is removed when the poll returns
+    @SuppressWarnings("ThreadLocalUsage") // belongs to one runtime, and is removed when the poll returns
     private final ThreadLocal<@Nullable Long> enclosingEndNs = new ThreadLocal<>();
 
     LiveWaits(LiveWorld world, TurnObservers observers) {

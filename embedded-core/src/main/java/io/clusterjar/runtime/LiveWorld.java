@@ -20,18 +20,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A world that lives: loops on daemon threads named {@code clusterjar-<name>-loop-<index>}, real sockets for clients,
- * real time unless a test says otherwise. With nothing to do its threads sleep in their selectors.
+ * A runtime with real sockets, whose clock follows real time unless a test changes it. Each loop runs on a daemon
+ * thread named {@code clusterjar-<name>-loop-<index>}, and blocks in its selector when idle.
  */
 public final class LiveWorld extends World {
-    /** Turns without work, after work, before a loop sleeps: a reply often comes sooner than a sleeper wakes. */
+    /** Empty polls before a busy loop sleeps. A reply often arrives faster than a thread wakes. */
     private static final int MAX_IDLE_POLLS = 3;
 
-    /** A loop that slept longer than this is idle: it does not poll for the next event, it sleeps again. */
+    /** After a longer sleep the loop counts as idle and skips the empty polls. */
     private static final long BUSY_SLEEP_NS = 1_000_000;
 
     private static final int MAX_LOOPS = 64;
-    /** How long a guest goes on with what it caused; the rest is the loops' own. */
+    /** Iterations that an in-process caller runs before it leaves the remaining work to the loops. */
     private static final int MAX_GUEST_TURNS = 64;
 
     private static final Logger LOG = LazyLogger.of(LiveWorld.class);
@@ -49,15 +49,14 @@ public final class LiveWorld extends World {
     /**
      * Starts the loops.
      *
-     * @param name part of the threads' names
-     * @param seed where the nodes' chance comes from
+     * @param name part of the thread names
      * @param loopCount 1 to 64; one is enough for most clusters
      */
     public LiveWorld(String name, long seed, int loopCount) {
         this(name, seed, loopCount, Poller::new);
     }
 
-    /** The same with sockets of the caller's; when a thread or a selector cannot be had, none is left. */
+    /** Starts the loops with custom pollers. Releases all threads and selectors on failure. */
     LiveWorld(String name, long seed, int loopCount, Function<Memory, Poller> sockets) {
         super(seed, WallAnchor.now(), 1, new SecretChance());
         if (loopCount < 1 || loopCount > MAX_LOOPS) {
@@ -92,17 +91,16 @@ public final class LiveWorld extends World {
         try {
             return new EventLoop(index, time(), poller, this::taskFailed);
         } catch (RuntimeException | Error e) {
-            poller.close(); // no loop has it that would be ended
+            poller.close(); // no loop owns the poller yet
             throw e;
         }
     }
 
-    /** A world with one loop. */
     public LiveWorld(String name, long seed) {
         this(name, seed, 1);
     }
 
-    /** How many turns with work the loops made so far, together: stands still while nothing happens. */
+    /** Returns the total number of iterations that did work. */
     public long turns() {
         long sum = 0;
         for (EventLoop loop : loops) {
@@ -112,9 +110,9 @@ public final class LiveWorld extends World {
     }
 
     /**
-     * A loop's thread: ends with the world and not before, for everybody would wait for it for ever. So whatever is
-     * thrown is caught, and what is done about it is within the same attempt: it may fail as well, for want of memory,
-     * and is tried again. Even to catch something for the first time takes memory: it is rehearsed.
+     * Runs a loop until the runtime closes. The thread must never die earlier, because safepoints would wait for it for
+     * ever. Failures are therefore handled inside the {@code try} block, so that a handler that runs out of memory is
+     * retried. The first catch also allocates, so it is exercised once at start-up.
      */
     private void live(EventLoop loop) {
         Throwable failure = null;
@@ -125,7 +123,8 @@ public final class LiveWorld extends World {
                 if (!rehearsed) {
                     rehearsed = true;
                     Reserve.rehearse();
-                    Objects.requireNonNull(CloseCause.RESET); // a class whose first use fails is lost for good
+                    // initialise it now: a class whose initialisation fails stays unusable
+                    Objects.requireNonNull(CloseCause.RESET);
                     throw new Rehearsal();
                 }
                 if (failure != null && !(failure instanceof Rehearsal)) {
@@ -141,7 +140,7 @@ public final class LiveWorld extends World {
         }
     }
 
-    /** Thrown once by each loop, before anything lives there. */
+    /** Thrown once by each loop at start-up to warm up the failure path. */
     private static final class Rehearsal extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -153,7 +152,7 @@ public final class LiveWorld extends World {
     private void pump(EventLoop loop) {
         int idlePolls = 0;
         boolean busy = true;
-        int begun = 0; // work that the sleeper did on waking, counted with the next turn
+        int begun = 0; // work done on waking, counted with the next iteration
         while (!(safepoint.isWanted() && safepoint.stand(loop))) {
             int work = begun + loop.turnWithSockets();
             begun = 0;
@@ -175,8 +174,8 @@ public final class LiveWorld extends World {
     }
 
     /**
-     * Something failed on a loop that belongs to no node, so that nobody knows what is missing now: its nodes end,
-     * loudly, and can be started again. Does first what needs no memory.
+     * Stops all nodes of the loop after a failure that belongs to none of them, because their state is unknown. They
+     * can be restarted. Logs last, because logging allocates.
      */
     private void taskFailed(EventLoop loop, Throwable failure) {
         loop.failAll(failure);
@@ -195,7 +194,6 @@ public final class LiveWorld extends World {
         return waits.poll(condition, deadline, fastForward);
     }
 
-    /** A seed that nobody has chosen. */
     public static long drawSeed() {
         return new java.util.SplittableRandom().nextLong();
     }
@@ -214,7 +212,7 @@ public final class LiveWorld extends World {
         }
     }
 
-    /** Whether the thread comes without any lock that is wanted at safepoints. */
+    /** Returns true if this thread holds no lock that a safepoint action may need. */
     private boolean holdsNoLock() {
         return !Thread.holdsLock(safepoint)
                 && observers.isFree()
@@ -227,7 +225,7 @@ public final class LiveWorld extends World {
         return !safepoint.isInside() && !threads.contains(Thread.currentThread());
     }
 
-    /** Refuses to wait for the nodes where they stand still for the caller. */
+    /** Rejects a wait from a callback or safepoint action, which would deadlock. */
     private void requireOutside(String verb) {
         if (!mayWait()) {
             throw new IllegalStateException(
@@ -254,7 +252,9 @@ public final class LiveWorld extends World {
         return answer.get(0);
     }
 
-    /** Comes in where all loops sleep, if they do. The conductor must leave again. */
+    /**
+     * Acquires the leases of all loops if they are all asleep. On success, the caller must call {@link #leaveAsGuest}.
+     */
     private boolean enterAsGuest() {
         for (int i = 0; i < loops.size(); i++) {
             if (!loops.get(i).lease.tryEnter()) {
@@ -265,7 +265,7 @@ public final class LiveWorld extends World {
             }
         }
         safepoint.guestCame();
-        for (int i = 0; i < loops.size(); i++) { // without an iterator: this must not fail for want of memory
+        for (int i = 0; i < loops.size(); i++) { // no iterator, because this must not allocate
             loops.get(i).beginVisit();
         }
         if (isClosed()) {
@@ -275,7 +275,7 @@ public final class LiveWorld extends World {
         return true;
     }
 
-    /** Lets what the guest caused happen, then leaves the loops to themselves. */
+    /** Runs the work that the in-process call caused, then releases the leases. */
     private void leaveAsGuest() {
         boolean worked = false;
         try {
@@ -346,11 +346,12 @@ public final class LiveWorld extends World {
 
     @Override
     void requireRealTime(String verb) {
-        // It follows real time: every verb is fine.
+        // All clock operations are supported in real time.
     }
 
     /**
-     * In pieces, when others want to come in: they do so between two deadlines, and cluster time stands still for them.
+     * Advances in steps, yielding to other safepoint requests between deadlines. Cluster time is stopped while they
+     * run.
      */
     @Override
     boolean advance(long durationNs, BooleanSupplier condition) {
@@ -394,7 +395,7 @@ public final class LiveWorld extends World {
                 steps.end();
             });
         } catch (WorldClosedException e) {
-            Uninterrupted.until(gone::await); // somebody else was first
+            Uninterrupted.until(gone::await); // another thread is closing the runtime
         } finally {
             if (mine[0]) {
                 try {

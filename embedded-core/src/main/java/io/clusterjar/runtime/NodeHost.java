@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where one node lives: its ports (clock, timers, chance, network) and its life (pause, resume, kill). The ports are
- * used on the node's loop only, or at a safepoint; the life is any thread's to command.
+ * The environment of one node incarnation: its ports (clock, timers, randomness, network) and its process state. The
+ * ports are used on the node's loop or at a safepoint. Any thread may pause, resume or kill the node.
  */
 public final class NodeHost implements SocketOwner {
     private static final Logger LOG = LazyLogger.of(NodeHost.class);
@@ -33,9 +33,9 @@ public final class NodeHost implements SocketOwner {
 
     private enum State {
         RUNNING,
-        /** Stopped as by SIGSTOP: events pile up. */
+        /** Stopped as by SIGSTOP. Events are queued. */
         PAUSED,
-        /** Killed or closed: nothing of it runs any more. */
+        /** Killed or closed. No more callbacks run. */
         DEAD
     }
 
@@ -49,7 +49,7 @@ public final class NodeHost implements SocketOwner {
     private final HostNet net;
     private final Memory memory;
     private final Set<Flushable> streams = new LinkedHashSet<>();
-    /** What piled up while it stood still. Tests put one here that has no room. */
+    /** Events queued while the node is suspended. Tests replace it with a queue that cannot grow. */
     Fifo<Runnable> backlog = new Fifo<>();
 
     private List<Flushable> unflushed = new ArrayList<>();
@@ -57,7 +57,7 @@ public final class NodeHost implements SocketOwner {
     private Runnable endOfTurn = () -> {};
     private @Nullable Consumer<Throwable> onFailure;
     private volatile State state = State.RUNNING;
-    /** Whether it waits for time to pass, be it running or paused. */
+    /** True during a {@link #sleep}, regardless of the state. */
     private volatile boolean asleep;
 
     private boolean fallsAsleep;
@@ -66,7 +66,7 @@ public final class NodeHost implements SocketOwner {
     private boolean touched;
     private boolean ended;
 
-    /** The next node that failed on the same loop and is to end. */
+    /** The next failed node in the loop's termination list. */
     @Nullable
     NodeHost nextDoomed;
 
@@ -82,27 +82,25 @@ public final class NodeHost implements SocketOwner {
     }
 
     /**
-     * Says what is called after each batch of the node's callbacks, before what it wrote is sent, and who hears when
-     * the node throws an exception that nobody expected, after which it is dead. Called before the node does anything,
-     * at a safepoint or on its loop.
+     * Sets the node's callbacks. Called before the node runs, at a safepoint or on its loop.
+     *
+     * @param atEndOfTurn runs after each batch of events, before the node's output is flushed
+     * @param whenFailed receives an unexpected exception after it has killed the node
      */
     public void attach(Runnable atEndOfTurn, Consumer<Throwable> whenFailed) {
         this.endOfTurn = atEndOfTurn;
         this.onFailure = whenFailed;
     }
 
-    /** The name that faults know the node by. */
     @Override
     public String endpoint() {
         return endpoint;
     }
 
-    /** The node's clock, with its skew and drift. */
     public SkewedClock clock() {
         return clock;
     }
 
-    /** The node's timers. */
     public Timers timers() {
         return world.followsRealTime() ? liveTimers : this::after;
     }
@@ -111,31 +109,29 @@ public final class NodeHost implements SocketOwner {
         return liveTimers.limitsClockSpeed();
     }
 
-    /** The node's chance: it depends on the world's seed and the endpoint's name. */
+    /** Returns a random source derived from the seed, the endpoint name and the incarnation. */
     public RandomSource random() {
         return random;
     }
 
-    /** The node's network. */
     public Net net() {
         return net;
     }
 
     /**
-     * Runs {@code task} on the node's loop once what it does now is over, also when the node stands still or has ended.
-     * On its loop, or at a safepoint.
+     * Runs {@code task} on the loop after the current work, even if the node is suspended or dead. Called on the loop
+     * or at a safepoint.
      */
     public void soon(Runnable task) {
         loop.schedule(world.time().nowNs(), task);
     }
 
     /**
-     * Does what takes a while, such as making a file last, away from the node's loop.
+     * Runs slow work, such as an fsync, off the node's loop.
      *
-     * @param atLeastMs how long it takes at least, by the node's clock
-     * @param work runs on a thread of the world's own in a live world, at once in a stepped one; null when only the
-     *     time is to pass
-     * @param whenDone is called on the loop with what {@code work} threw, or null; not when the node has ended
+     * @param atLeastMs the minimum duration on the node's clock
+     * @param work runs on a background thread, or immediately in virtual time; null for a plain delay
+     * @param whenDone called on the loop with the failure or null, unless the node has died
      */
     public void aside(long atLeastMs, @Nullable Runnable work, Consumer<@Nullable Throwable> whenDone) {
         if (work == null) {
@@ -143,7 +139,7 @@ public final class NodeHost implements SocketOwner {
             return;
         }
         long endNs = clock.turnNs() + atLeastMs * NANOS_PER_MILLI;
-        // Made before the work is done: there may be no memory for it afterwards, and somebody waits.
+        // Allocate the callbacks first. The heap may be full afterwards, and the completion must not be lost.
         @Nullable Throwable[] thrown = new Throwable[1];
         Runnable end = () -> whenDone.accept(thrown[0]);
         Runnable back = () -> after(Math.max(0, (endNs - clock.turnNs()) / NANOS_PER_MILLI), end);
@@ -153,7 +149,6 @@ public final class NodeHost implements SocketOwner {
         });
     }
 
-    /** What the node may claim of memory. */
     public Memory memory() {
         return memory;
     }
@@ -185,30 +180,27 @@ public final class NodeHost implements SocketOwner {
         return loop;
     }
 
-    /** Whether it is neither killed nor closed. */
     @Override
     public boolean isAlive() {
         return state != State.DEAD;
     }
 
-    /** Whether it handles nothing now, for it is paused or asleep. */
     @Override
     public boolean standsStill() {
         return state == State.PAUSED || asleep;
     }
 
-    /** Whether it sleeps. */
     @Override
     public boolean isAsleep() {
         return asleep;
     }
 
     /**
-     * Lets it do nothing at all for {@code durationMs}, as a process that sleeps within a call: what is left of this
-     * turn of its own sees the time as passed, then it stands still until it has. What it wrote leaves afterwards.
-     * Sleeping again within the turn adds up; fifty years are the most. Other nodes on its loop go on.
+     * Blocks the node for {@code durationMs}, like a process that sleeps in a system call. For the rest of this
+     * iteration its clock shows the time as passed. It is then suspended, and its output is held, until base time
+     * catches up. Sleeps in one iteration add up to at most fifty years. Other nodes on the loop keep running.
      *
-     * @param whenAwake is called on the loop when it goes on, unless it has ended
+     * @param whenAwake called on the loop when the node wakes, unless it has died
      */
     public void sleep(long durationMs, Runnable whenAwake) {
         if (durationMs <= 0 || state == State.DEAD) {
@@ -218,7 +210,7 @@ public final class NodeHost implements SocketOwner {
         this.whenAwake = whenAwake;
         asleep = true;
         fallsAsleep = true;
-        touch(); // its sleep begins at the end of the turn
+        touch(); // the sleep starts at the end of the iteration
     }
 
     private void fallAsleep() {
@@ -231,7 +223,7 @@ public final class NodeHost implements SocketOwner {
         });
     }
 
-    /** Stops it as SIGSTOP does: others can still connect and send, nobody answers, its timers wait. */
+    /** Suspends the node like SIGSTOP. Peers can still connect and send, but it runs no handlers or timers. */
     public void pause() {
         world.atSafepoint(() -> {
             if (state == State.RUNNING) {
@@ -242,7 +234,7 @@ public final class NodeHost implements SocketOwner {
         });
     }
 
-    /** Goes on: what piled up is handled now, time having passed. */
+    /** Resumes the node and processes the queued events. */
     public void resume() {
         world.atSafepoint(() -> {
             if (state == State.PAUSED) {
@@ -252,12 +244,12 @@ public final class NodeHost implements SocketOwner {
         });
     }
 
-    /** It stood still and goes on. A node that could not would be waited for without end: it fails. */
+    /** Continues after a pause or sleep. Any error fails the node, which would otherwise hang. */
     private void goOn(Runnable first) {
         try {
             net.refreshSockets();
             first.run();
-            touch(); // what it had written leaves at the end of this turn, and what piled up is handled in the next
+            touch(); // flush held output in this iteration, and process the backlog in the next
             loop.hand(loop, () -> loop.hand(loop, this::handleBacklog));
         } catch (Throwable e) {
             failed(e);
@@ -265,22 +257,21 @@ public final class NodeHost implements SocketOwner {
     }
 
     /**
-     * Ends it at once, as SIGKILL does: doors are closed, timers and queues dropped, and its kernel ends its streams,
-     * with a reset where it had left bytes unread. When this returns the name can be hosted and the ports be bound
-     * again.
+     * Kills the node like SIGKILL. Listeners close, and timers and queued events are dropped. Streams end, with a reset
+     * if data was unread. The name and ports can be reused when this returns.
      */
     public void kill() {
         world.atSafepoint(this::die);
     }
 
-    /** Its node will close its doors itself and then end: their ports are kept, as those of a node that is killed. */
+    /** Reserves the ports for a restart. Called before a clean shutdown, in which the node closes its own listeners. */
     public void keepPorts() {
         net.keepPorts();
     }
 
     /**
-     * Ends its whole machine: nobody hears of it, what is sent to it disappears, and who connects to it waits in vain,
-     * until the name is hosted again. Then its kernel answers with resets what it knows nothing of.
+     * Powers off the node's machine. Peers are not notified, and all traffic to it is dropped until the name is hosted
+     * again. Segments of old connections then get a reset.
      */
     public void losePower() {
         world.atSafepoint(() -> {
@@ -290,12 +281,11 @@ public final class NodeHost implements SocketOwner {
         });
     }
 
-    /** Ends it as its process does that is killed. */
     void die() {
         end(Flushable::abandon, net::close);
     }
 
-    /** Ends it together with its world: nothing is to be left in the machine's kernel. */
+    /** Terminates the node when the runtime closes, leaving no sockets in the kernel. */
     void leave() {
         end(
                 stream -> {
@@ -322,30 +312,24 @@ public final class NodeHost implements SocketOwner {
         return true;
     }
 
-    /**
-     * Refers to nothing any more that leads to the node's keys: first of all, for the rest of the end may need the
-     * memory.
-     */
+    /** Drops all references to the node's data. Runs first, because the rest of the termination may need the memory. */
     private void letGo() {
         endOfTurn = () -> {};
         backlog.clear();
         loop.forget(this);
     }
 
-    /**
-     * Whether sockets are left of it, although it is dead: they are silent, or say their last words over a bad link.
-     */
+    /** Returns true if the dead node still has sockets, which are silent or still draining over a faulty link. */
     boolean hasRemains() {
         return !streams.isEmpty();
     }
 
-    /** Ends what is left of it, because its world ends. */
     void clearAway() {
         new ArrayList<>(streams).forEach(Flushable::clearAway);
     }
 
     private void handleBacklog() {
-        // An event may pause the node again; what is behind it then waits for the next resumption.
+        // An event may pause the node again. Later events then wait for the next resume.
         while (isAwake() && !backlog.isEmpty()) {
             run(backlog.remove());
         }
@@ -359,7 +343,7 @@ public final class NodeHost implements SocketOwner {
             try {
                 backlog.add(event);
             } catch (OutOfMemoryError e) {
-                failed(e); // it would never hear of this: better it ends than that it is wrong
+                failed(e); // a crash is safer than a lost event
             }
         }
     }
@@ -395,16 +379,18 @@ public final class NodeHost implements SocketOwner {
     }
 
     void refreshStreams() {
-        new ArrayList<>(streams).forEach(Flushable::serve); // one that only waited for this ends, and is released
+        new ArrayList<>(streams).forEach(Flushable::serve); // a stream may close and remove itself
     }
 
-    /** The node cannot go on: it ends after this turn. On its loop, or at a safepoint. */
     @Override
     public void fail(Throwable cause) {
         failed(cause);
     }
 
-    /** It threw what nobody expected: it does nothing more, and ends at the end of the turn. Needs no memory. */
+    /**
+     * Records an unexpected exception. The node runs nothing more and is terminated at the end of the iteration.
+     * Allocates nothing.
+     */
     void failed(Throwable cause) {
         if (failure == null && state != State.DEAD) {
             failure = cause;
@@ -412,7 +398,7 @@ public final class NodeHost implements SocketOwner {
         }
     }
 
-    /** Ends it because it failed. When there is too little memory for that, this throws and can be called again. */
+    /** Terminates a failed node. Can be called again if it throws {@code OutOfMemoryError}. */
     void bury() {
         Throwable cause = Objects.requireNonNull(failure);
         try {
@@ -449,11 +435,11 @@ public final class NodeHost implements SocketOwner {
                 fallAsleep();
             }
             if (!isAwake()) {
-                return; // what it wrote before leaves when it goes on
+                return; // output is held until the node resumes
             }
             endOfTurn.run();
             if (asleep) {
-                return; // its disk takes long: what rests on that leaves when it has woken
+                return; // the disk is slow; output that depends on the write is held until the node wakes
             }
         } catch (Throwable e) {
             failed(e);
@@ -474,7 +460,7 @@ public final class NodeHost implements SocketOwner {
     private void flush(Flushable stream) {
         try {
             stream.flush();
-        } catch (OutOfMemoryError e) { // what it has not sent, it still has
+        } catch (OutOfMemoryError e) { // safe to retry: unsent data is still queued
             loop.awaitMemory();
             stream.flush();
         }
@@ -503,7 +489,7 @@ public final class NodeHost implements SocketOwner {
         if (state == State.DEAD) {
             return () -> {};
         }
-        // Whoever waits longer than time can be counted waits for ever.
+        // Cap the delay to avoid overflow.
         long localNs = clock.turnNs() + Math.min(delayMs, TimeLimits.MAX_TIME.toMillis()) * NANOS_PER_MILLI;
         while (true) {
             try {

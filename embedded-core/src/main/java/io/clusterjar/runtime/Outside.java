@@ -3,9 +3,8 @@ package io.clusterjar.runtime;
 import io.clusterjar.net.virtual.Lane;
 import io.clusterjar.net.virtual.Party;
 
-/** Whatever is not in this world: it has a name for faults, and answers nothing. */
+/** The stream owner that represents all peers outside the runtime. Faults can name it; it never responds. */
 final class Outside implements Party {
-    /** The endpoint that faults know everything outside by. */
     static final String ENDPOINT = "outside";
 
     private final Lane lane;

@@ -3,14 +3,13 @@ package io.clusterjar.runtime;
 import java.util.function.BooleanSupplier;
 
 /**
- * The way through a piece of time: from deadline to deadline, all that is due and all that it causes being handled in
- * between, while real time stands still for the nodes. It can be left between two deadlines and gone on with later.
- * Used at safepoints.
+ * One advance of the clock. It jumps from deadline to deadline, and runs all due work before each jump. Real time has
+ * no effect meanwhile. It runs at safepoints, and can yield to other requests and continue later.
  */
 final class Passage implements Safepoint.Action {
-    /** Turns at one moment, after which time moves on by a millisecond even though nodes are not quiet. */
+    /** Iterations at one instant after which the clock moves by a millisecond, even if nodes are still busy. */
     private static final int MAX_TURNS_PER_MOMENT = 10_000;
-    /** The same where no time is to pass: who always has something to do must not hold up whoever waits for that. */
+    /** The limit for a zero-length advance, so that a node that is always busy cannot block the caller. */
     private static final int MAX_TURNS_OF_NO_TIME = 100;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -32,11 +31,11 @@ final class Passage implements Safepoint.Action {
     private volatile boolean interrupted;
 
     /**
-     * A way that has not begun.
+     * Prepares an advance.
      *
-     * @param condition what ends it early, asked while all nodes stand still
-     * @param pauses whether somebody else wants to do something before it goes on
-     * @param timedOut whether the caller's real-time deadline has passed; checked after every event-loop iteration
+     * @param condition ends the advance early; evaluated at a safepoint
+     * @param pauses true if another thread is waiting for the safepoint
+     * @param timedOut true once the caller's real-time deadline has passed; checked after every iteration
      */
     Passage(World world, long durationNs, BooleanSupplier condition, BooleanSupplier pauses, BooleanSupplier timedOut) {
         this.world = world;
@@ -47,12 +46,10 @@ final class Passage implements Safepoint.Action {
         this.timedOut = timedOut;
     }
 
-    /** Whether it is over, and time runs as it did before. */
     boolean hasEnded() {
         return ended;
     }
 
-    /** Whether the condition held. */
     boolean held() {
         return held;
     }
@@ -66,7 +63,7 @@ final class Passage implements Safepoint.Action {
         interrupted = true;
     }
 
-    /** Goes on, until it is over or others want to come in. */
+    /** Continues until the advance ends or has to yield. */
     @Override
     public void run() {
         if (targetNs == NOT_BEGUN) {
@@ -96,11 +93,11 @@ final class Passage implements Safepoint.Action {
             return;
         }
         if (!quiet && turns < maxTurns) {
-            return; // another thread needs the safepoint; this moment continues afterwards
+            return; // another thread needs the safepoint; this instant continues afterwards
         }
         turns = 0;
         if (durationNs > 0 && quiet && world.awaitErrands()) {
-            return; // what came back from other threads belongs to this moment
+            return; // handle the results of background tasks at this instant
         }
         if (condition.getAsBoolean()) {
             held = true;
@@ -118,7 +115,7 @@ final class Passage implements Safepoint.Action {
         }
     }
 
-    /** Handles all that is due now; returns whether it came to rest. */
+    /** Runs all work that is due now. Returns true if the loops became idle. */
     private boolean settle(int maxTurns) {
         for (EventLoop loop : world.loops()) {
             loop.pollSockets();
@@ -128,7 +125,7 @@ final class Passage implements Safepoint.Action {
             for (EventLoop loop : world.loops()) {
                 work += loop.turn();
                 if (loop.isShortOfMemory()) {
-                    Reserve.rest(); // in which others may give some back
+                    Reserve.rest(); // other threads may free memory meanwhile
                 }
             }
             if (work == 0) {

@@ -4,8 +4,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question on its way to a loop, and whoever waits for the answer. Giving it needs no memory, so that nobody waits in
- * vain.
+ * A call posted to a node's loop, and its result. Completing it allocates nothing, so the caller is always released.
  */
 final class PostedCall<T extends @Nullable Object> implements Runnable {
     private final NodeHost host;
@@ -29,7 +28,7 @@ final class PostedCall<T extends @Nullable Object> implements Runnable {
         }
     }
 
-    /** Nobody will answer it any more. */
+    /** Fails the call because the runtime has closed. */
     void abandon() {
         done(null, new WorldClosedException("The deployment is closed"));
     }
@@ -43,8 +42,8 @@ final class PostedCall<T extends @Nullable Object> implements Runnable {
         }
     }
 
-    /** Waits for the answer; what the question threw, this throws. */
-    @SuppressWarnings("NullAway") // Without a failure the answer is what the question gave.
+    /** Waits for the result, and rethrows the call's failure. */
+    @SuppressWarnings("NullAway") // without a failure, the result is the call's return value
     synchronized T await() {
         boolean interrupted = false;
         while (!done) {

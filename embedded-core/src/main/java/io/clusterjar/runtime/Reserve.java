@@ -4,28 +4,27 @@ import java.lang.ref.SoftReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Memory that must be there before a loop begins something, so that want of memory shows where nothing is half done.
- * The JVM lets go of it before anybody in this heap gets an {@link OutOfMemoryError}; as long as it is there, there is
- * more to be had, and looking costs next to nothing. Used by whoever pumps the loop.
+ * A softly referenced block that a loop checks before each task, so that heap exhaustion is detected before any state
+ * has changed. The JVM clears it before it throws {@link OutOfMemoryError}, so its presence cheaply proves that memory
+ * is available. Confined to the thread that runs the loop.
  */
 final class Reserve {
-    /** More than most turns allocate; less than what G1 gives regions of their own in its smallest heaps. */
+    /** More than most iterations allocate, but small enough to fit in one G1 region of the minimum size. */
     private static final int BYTES = 1024 * 1024 - 16;
 
-    /** How long one waits for memory before the next attempt. */
     private static final long REST_NS = 10_000_000;
 
-    /** How often one waits, which takes a second. */
+    /** Limits the total wait to one second. */
     private static final int MAX_RESTS = 100;
 
     private SoftReference<byte[]> kept = new SoftReference<>(new byte[BYTES]);
 
-    /** Lets a moment pass, in which others may give memory back. */
+    /** Pauses briefly, so that other threads can free memory. */
     static void rest() {
         rest(REST_NS);
     }
 
-    /** What a JVM does for the first time it needs memory for: so this is done once while there is some. */
+    /** Runs the back-off once while memory is available, because its first execution allocates. */
     static void rehearse() {
         rest(0);
     }
@@ -34,7 +33,7 @@ final class Reserve {
         LockSupport.parkNanos(durationNs);
     }
 
-    /** Waits until there is memory for one; whether there is, a second later. */
+    /** Waits up to a second, and returns true if a reserve can be allocated. */
     static boolean comesBack() {
         for (int i = 0; i < MAX_RESTS; i++) {
             if (isToBeHad()) {
@@ -53,7 +52,7 @@ final class Reserve {
         }
     }
 
-    /** Whether it is there, or can be had again now. */
+    /** Returns true if the reserve is present or can be reallocated. */
     boolean isThere() {
         return kept.get() != null || isHadAgain();
     }

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * Nodes keep their files in a sub-directory each, and there also values that the heap has no room for.
+ * Creates one directory per node, with an off-heap value store in it.
  *
- * @param path where the nodes' directories are
- * @param entries how many values are expected of a node
- * @param averageBytes how long they are expected to be
- * @param heapBytes how much of them may be on the heap, or {@link #PART_OF_HEAP}
- * @param tailBytes by how much the log grows before there is another checkpoint
+ * @param path the parent of the nodes' directories
+ * @param entries expected number of values per node
+ * @param averageBytes expected average value size
+ * @param heapBytes heap budget for values, or {@link #PART_OF_HEAP}
+ * @param tailBytes AOF growth that triggers a checkpoint
  */
 public record RoomyDisks(Path path, long entries, int averageBytes, long heapBytes, long tailBytes) implements Disks {
-    /** An eighth of the heap, but not more than 64 MB. */
+    /** Selects an eighth of the heap, up to 64 MB. */
     public static final long PART_OF_HEAP = 0;
 
     private static final int PART = 8;

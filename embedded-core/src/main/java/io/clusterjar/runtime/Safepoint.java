@@ -6,11 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where all loops of a live world stand still, so that somebody else can do something. Each loop asks between two turns
- * whether it is wanted here; the last to come carries the requests out, one after the other, in the order in which they
- * came.
+ * Stops all loops of a real-time runtime, so that an action can run alone. Each loop checks for requests between
+ * iterations. Once all have stopped, one of them runs the requests in arrival order; that thread is the conductor.
  *
- * <p>Loops must get past this in whatever state the JVM is, so they wait by monitors, which need no memory of the heap.
+ * <p>Loops must pass a safepoint even when the heap is full, so they block on monitors, which do not allocate.
  */
 final class Safepoint {
     private static final VarHandle CONDUCTOR = Fields.handle(MethodHandles.lookup(), "conductor", Thread.class);
@@ -18,11 +17,11 @@ final class Safepoint {
     private final List<EventLoop> loops;
     private volatile @Nullable Request first;
     private @Nullable Request last;
-    /** Loops that stand still, between turns or inside a callback that waits for its own request. */
+    /** Number of stopped loops, including those that wait for their own request inside a callback. */
     private int standing;
-    /** Those of them that stand between turns. */
+    /** Number of loops stopped between iterations. */
     private int standingBetweenTurns;
-    /** Requests that wait inside a callback of a node. */
+    /** Number of requests waiting inside a node's callback. */
     private int ownRequests;
 
     private volatile boolean wanted;
@@ -30,12 +29,11 @@ final class Safepoint {
     private volatile boolean closed;
     private boolean ended;
 
-    /** What is done here. */
+    /** An action that runs while all loops are stopped. */
     interface Action {
-        /** Does it, while everything stands still. */
         void run();
 
-        /** Whoever waits for it was interrupted. Any thread; the action goes on until it ends of itself. */
+        /** Called on any thread when the requester is interrupted. The action decides when to stop. */
         default void interrupted() {}
     }
 
@@ -54,14 +52,13 @@ final class Safepoint {
         this.loops = loops;
     }
 
-    // ---- for loops
+    // ---- loop side
 
-    /** Whether a loop is wanted here. */
     boolean isWanted() {
         return wanted;
     }
 
-    /** A loop stands still for as long as it is wanted; returns whether the world has ended. */
+    /** Blocks the loop while requests are pending. Returns true if the runtime has terminated. */
     boolean stand(EventLoop loop) {
         Request request;
         synchronized (this) {
@@ -81,7 +78,7 @@ final class Safepoint {
         return hasEnded();
     }
 
-    /** Waits for a request that is this thread's to carry out; null when nothing keeps the loop here any more. */
+    /** Waits for a request for this thread to run. Returns null when the loop may continue. */
     private @Nullable Request nextRequest() {
         while (wanted && !ended) {
             Request request = first;
@@ -106,26 +103,23 @@ final class Safepoint {
                 throw new WorldClosedException("The deployment was closed during the call");
             }
             request.action.run();
-        } catch (Throwable e) { // some languages throw checked exceptions without a word: nothing may get past here
+        } catch (Throwable e) { // includes the undeclared checked exceptions of other JVM languages
             request.failure = e;
         }
         if (Thread.interrupted()) {
-            request.action.interrupted(); // left by the action; on the loop's thread it would close sockets
+            request.action.interrupted(); // an interrupt left on the loop's thread would close its sockets
         }
     }
 
     private void done(Request request) {
         conductor = null;
         request.done = true;
-        wanted = closed || first != null || ownRequests > 0; // nothing happens any more after the end
+        wanted = closed || first != null || ownRequests > 0; // loops stay stopped once closed
         notifyAll();
     }
 
-    /**
-     * Waits as a loop does. An interruption that somebody left on its thread would close its sockets; it is meant for
-     * nobody here.
-     */
-    @SuppressWarnings("WaitNotInLoop") // all who call it look again
+    /** Waits on the monitor and swallows interrupts, which would close the loop's sockets. */
+    @SuppressWarnings("WaitNotInLoop") // all callers loop
     private void waitForChange() {
         try {
             wait();
@@ -134,19 +128,19 @@ final class Safepoint {
         }
     }
 
-    // ---- for those who come
+    // ---- requester side
 
-    /** Whether this thread is the one that everything stands still for. */
+    /** Returns true if this thread is the conductor. */
     boolean isInside() {
         return conductor == Thread.currentThread();
     }
 
-    /** Whether somebody waits for his turn; asked inside, by actions that take long and can go on later. */
+    /** Returns true if requests are waiting. Long actions poll this to yield. */
     boolean isWantedByOthers() {
         return first != null;
     }
 
-    /** Runs an action on a loop's thread, and returns when it is done; what it throws, this throws. */
+    /** Runs an action on a loop's thread, waits for it and rethrows its failure. */
     void run(Action action) {
         Request request = new Request(action);
         boolean interrupted = false;
@@ -177,7 +171,7 @@ final class Safepoint {
         Calls.rethrow(request.failure);
     }
 
-    /** Runs an action of a callback on the loop's own thread that it is called on, once the others stand still. */
+    /** Runs an action on the calling loop's thread, from inside a callback, once the other loops have stopped. */
     void runInsideCallback(Action action) {
         Request request = new Request(action);
         synchronized (this) {
@@ -201,14 +195,13 @@ final class Safepoint {
     }
 
     /**
-     * A guest is inside, who found all loops asleep. Only his own thread looks for itself here, and the loops' leases
-     * order the rest.
+     * Makes an in-process caller the conductor. A release write is enough: the caller only checks for itself, and the
+     * leases order everything else.
      */
     void guestCame() {
         CONDUCTOR.setRelease(this, Thread.currentThread());
     }
 
-    /** The guest has left. */
     void guestLeft() {
         CONDUCTOR.setRelease(this, (Thread) null);
     }
@@ -220,7 +213,7 @@ final class Safepoint {
         }
     }
 
-    // ---- the end
+    // ---- shutdown
 
     private void requireOpen() {
         if (closed) {
@@ -232,12 +225,12 @@ final class Safepoint {
         return closed;
     }
 
-    /** Nobody comes in any more. Called inside. */
+    /** Rejects further requests. Called by the conductor. */
     void close() {
         closed = true;
     }
 
-    /** Lets the loops leave for good. */
+    /** Lets the loops exit. */
     synchronized void end() {
         ended = true;
         halt();

@@ -10,7 +10,7 @@ final class Scheduled implements Lane.Deadline, Timers.Timer {
 
     final TimerHeap heap;
     final Runnable task;
-    /** Whose timer it is; null for the network's own. */
+    /** The owning node, or null for a timer of the network or runtime. */
     final @Nullable NodeHost host;
     /** The deadline in the host's own monotonic time. */
     final long localNs;

@@ -4,11 +4,11 @@ import io.clusterjar.time.RandomSource;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Chance that nobody can guess, from the operating system. Any thread. */
+/** A cryptographically secure random source. Thread-safe. */
 final class SecretChance implements RandomSource {
     private static final double DOUBLE_UNIT = 0x1.0p-53;
 
-    /** Made when it is asked first: most worlds have no secrets, and it takes a while. */
+    /** Created on first use, because that is slow and most runtimes never need it. */
     private @Nullable SecureRandom source;
 
     private synchronized SecureRandom source() {

@@ -5,11 +5,10 @@ import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 
 /**
- * One node's clock: the world's base time, drifting and skewed. Nodes read it on their loop; tests change it at any
- * time.
+ * A node's clock: the runtime's base time with drift and skew. The node reads it on its loop; any thread may change it.
  *
- * <p>Monotonic time and timers drift but never jump; wall time is monotonic time plus the skew, and plus what the clock
- * had gained by drifting before its node was started.
+ * <p>Monotonic time and timers drift but never jump. Wall time is monotonic time plus the skew and the drift
+ * accumulated before this incarnation.
  */
 public final class SkewedClock implements Clock {
     private static final double PPM = 1e-6;
@@ -22,11 +21,11 @@ public final class SkewedClock implements Clock {
     private long anchorLocalNs;
     private double rate = 1;
     private long skewNs;
-    /** How much more wall time has gained than monotonic time. */
+    /** Drift that applies to wall time only. */
     private long gainedBeforeNs;
-    /** What the node slept in this turn: for itself it has passed already. */
+    /** Time slept in this iteration, which has already passed for this node. */
     private long aheadNs;
-    /** What it read when it fell asleep; nothing before that is read again. */
+    /** The reading at the start of the last sleep. The clock never returns less. */
     private long leastNs = Long.MIN_VALUE;
 
     SkewedClock(NodeHost host, EventLoop loop, ClusterTime time) {
@@ -35,7 +34,7 @@ public final class SkewedClock implements Clock {
         this.time = time;
     }
 
-    /** Wall time as of the current turn of the loop. */
+    /** Returns the wall time of the current iteration. */
     @Override
     public long nowMs() {
         return Math.floorDiv(time.epochNs() + turnNs() + gainedBeforeNs + skewNs, 1_000_000L);
@@ -51,25 +50,21 @@ public final class SkewedClock implements Clock {
         return shown(Math.max(loop.nowNs(), time.nowNs()));
     }
 
-    /**
-     * Shifts wall time against the other nodes' by {@code skew} in all, forwards or backwards; zero takes the shift
-     * away.
-     */
+    /** Sets the offset of wall time, replacing any previous offset. */
     public void skew(Duration skew) {
         host.world().atSafepoint(() -> skewNs = skew.toNanos());
     }
 
-    /** The shift in force. */
     public Duration skew() {
         return Duration.ofNanos(skewNs);
     }
 
-    /** How far wall time is ahead by all that it has drifted, in nanoseconds. On the node's loop, or at a safepoint. */
+    /** Returns the total drift of wall time. Called on the node's loop or at a safepoint. */
     public long gainedNs() {
         return gainedBeforeNs + driftedNs();
     }
 
-    /** Sets wall time so far ahead, the skew aside; 0 makes it right. At a safepoint. */
+    /** Sets the total drift of wall time, excluding the skew. Called at a safepoint. */
     public void gainedNs(long aheadOfBaseNs) {
         gainedBeforeNs = aheadOfBaseNs - driftedNs();
     }
@@ -79,15 +74,15 @@ public final class SkewedClock implements Clock {
         return localNs(baseNs) - baseNs;
     }
 
-    /** Lets the clock run {@code ppm} millionths faster, or slower when negative; 0 for no drift. */
+    /** Sets the drift in parts per million. A negative value slows the clock down. */
     public void driftPpm(double ppm) {
         rate(1 + ppm * PPM);
     }
 
     /**
-     * Lets the clock run {@code factor} times as fast as base time, timers included.
+     * Sets the rate of the clock and its timers relative to base time.
      *
-     * @param factor more than 0, at most 1000
+     * @param factor greater than 0 and at most 1000
      */
     public void rate(double factor) {
         if (!(factor > 0 && factor <= MAX_RATE)) {
@@ -110,12 +105,12 @@ public final class SkewedClock implements Clock {
         return Math.max(localNs(baseNs) + aheadNs, leastNs);
     }
 
-    /** For the rest of the turn {@code durationNs} have passed, no more than {@link TimeLimits#MAX_TIME} in all. */
+    /** Moves the clock ahead for the rest of the iteration, by at most {@link TimeLimits#MAX_TIME} in total. */
     void leap(long durationNs) {
         aheadNs = Math.min(aheadNs + durationNs, TimeLimits.MAX_TIME.toNanos());
     }
 
-    /** Stands still until base time has come to where the node is already; when that is. */
+    /** Holds the clock at its current reading, and returns the base time at which it continues. */
     long awaitBase() {
         leastNs = monotonicNs();
         aheadNs = 0;
@@ -127,7 +122,7 @@ public final class SkewedClock implements Clock {
         return anchorLocalNs + (rate == 1 ? elapsedNs : (long) (elapsedNs * rate));
     }
 
-    /** The first base time at which the local time is reached. */
+    /** Returns the first base time at which the clock reaches {@code localNs}. */
     long baseNs(long localNs) {
         long elapsedNs = localNs - anchorLocalNs;
         return anchorBaseNs + (rate == 1 ? elapsedNs : (long) Math.ceil(elapsedNs / rate));

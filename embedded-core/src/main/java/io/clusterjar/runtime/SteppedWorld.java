@@ -20,17 +20,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A world in virtual time on the caller's thread: nothing happens but when the caller lets it, and the same seed gives
- * the same run. No sockets: addresses outside refuse. One thread uses it, or the strand that it has handed its turn to.
+ * A deterministic runtime in virtual time. Nodes run only when the caller advances the clock, and equal seeds give
+ * equal runs. It has no sockets, so connections to external addresses are refused. Used by its owner thread or by the
+ * simulated thread that is running.
  */
 public final class SteppedWorld extends World {
-    /** Wall time at which such a world begins: 2024-01-01T00:00:00Z. */
+    /** The initial wall time, 2024-01-01T00:00:00Z. */
     public static final long EPOCH_MS = 1_704_067_200_000L;
 
-    /** The most that one request may claim. */
+    /** The maximum size of one allocation. */
     public static final long CLAIM_LIMIT_BYTES = 64L * 1024 * 1024;
 
-    /** Who {@link Strands#onFailure} says that failed when it was neither a strand nor a client. */
+    /** The name reported to {@link Strands#onFailure} for a failure outside any simulated thread or client. */
     public static final String BENEATH = "a network task or test timer";
 
     private final List<EventLoop> loops = List.of(new EventLoop(0, time(), null, this::taskFailed));
@@ -41,15 +42,14 @@ public final class SteppedWorld extends World {
     private boolean looking;
     private volatile boolean closed;
 
-    /** A world whose chance comes from {@code seed}. */
     public SteppedWorld(long seed) {
         super(seed, WallAnchor.at(EPOCH_MS), 0, null);
     }
 
     /**
-     * {@code world} as a stepped one, for those who need virtual time.
+     * Casts a runtime to this type.
      *
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if it runs in real time
      */
     public static SteppedWorld of(World world) {
         if (world instanceof SteppedWorld stepped) {
@@ -59,54 +59,47 @@ public final class SteppedWorld extends World {
                 "The deployment runs in real time. Start it with startStepped(seed) to simulate it");
     }
 
-    /** Blocking code that waits in this world's time. */
     public Strands strands() {
         return strands;
     }
 
-    /**
-     * The client of that name, which stands at the endpoint {@code client:name}. The same name gives the same client.
-     */
+    /** Returns the named client at the endpoint {@code client:name}, creating it if necessary. */
     public VirtualClient client(String name) {
         requireOpen();
         return clients.computeIfAbsent(name, key -> new VirtualClient(new Stage(), strands, key));
     }
 
-    /** The names of the clients that there are, in the order in which they came. */
+    /** Returns the client names in creation order. */
     public Set<String> clientNames() {
         return Collections.unmodifiableSet(clients.keySet());
     }
 
-    /** Handles everything that is due now, without letting time pass. */
+    /** Runs all work that is due now, without advancing the clock. */
     public void settle() {
         advance(0, () -> false);
     }
 
-    /** Lets {@code duration} pass. */
     public void advance(Duration duration) {
         time().advance(duration);
     }
 
-    /** Says what is run after each turn of the nodes that did something, while they stand still. */
+    /** Sets an action to run after each iteration that did work. */
     public void afterTurn(Runnable action) {
         afterTurn = action;
     }
 
-    /**
-     * A rolling hash over all that happened: equal for two runs only if they were equal, but for one chance in
-     * 2<sup>64</sup>.
-     */
+    /** Returns a rolling 64-bit hash of all events, for checking that two runs are identical. */
     public long traceHash() {
         return loops.get(0).traceHash();
     }
 
-    /** Hands the world over to another thread; this one may not use it from then on. */
+    /** Transfers ownership to another thread. The caller must not use the runtime afterwards. */
     public void handOver(Thread newOwner) {
         requireOpen();
         owner = newOwner;
     }
 
-    /** What belongs to no node failed: the run is not worth going on with, and whoever plays it is told. */
+    /** Fails the run after an error that belongs to no node. */
     private void taskFailed(EventLoop loop, Throwable failure) {
         strands.failed(BENEATH, failure);
     }
@@ -124,8 +117,7 @@ public final class SteppedWorld extends World {
     }
 
     /**
-     * Whether the world's own thread may let time pass: not from a task or callback, nor from what looks at the nodes
-     * between two turns.
+     * Returns true if the owner thread may advance the clock, which it must not do from a task, callback or condition.
      */
     boolean mayPass() {
         return !looking && !loops.get(0).isInTurn();
@@ -155,17 +147,14 @@ public final class SteppedWorld extends World {
         return question.get();
     }
 
-    /** Time passes as far as it must: there is no other way for something to happen. */
+    /** Always advances the clock, because nothing happens otherwise. */
     @Override
     public boolean await(BooleanSupplier condition, Duration deadline, Duration fastForward) {
         Duration limit = fastForward.isZero() ? deadline : fastForward;
         return strands.current() != null ? strands.await(condition, limit) : time().advanceUntil(condition, limit);
     }
 
-    /**
-     * The condition is looked at where the caller may wait, not between two turns, so it may ask through a client; time
-     * passes then, too.
-     */
+    /** Evaluates the condition on the calling thread, so that it may use a client and thereby advance the clock. */
     @Override
     public boolean poll(BooleanSupplier condition, Duration deadline, Duration fastForward) {
         long endNs = time().nowNs() + (fastForward.isZero() ? deadline : fastForward).toNanos();
@@ -189,7 +178,7 @@ public final class SteppedWorld extends World {
         return false;
     }
 
-    /** What is free does not follow from the seed, so it is a fixed limit for each claim. */
+    /** Returns a fixed limit, because free heap is not deterministic. */
     @Override
     public Memory memory() {
         return new FixedMemory(CLAIM_LIMIT_BYTES);
@@ -260,7 +249,7 @@ public final class SteppedWorld extends World {
         }
     }
 
-    /** This world as those see it who wait in it. */
+    /** The view of this runtime for simulated threads and clients. */
     private final class Stage implements StrandWorld {
         @Override
         public Lane lane() {

@@ -7,9 +7,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timers of one loop in exact order: deadline, then sequence. A heap whose entries know their place, so that
- * cancelling costs a logarithm as adding does. A wheel would be cheaper, but gives up the order within a tick, and
- * ticks. Each entry has four below it: to move one costs more than to compare two, and so fewer are moved.
+ * The timers of one loop, ordered by deadline and then by sequence. Entries store their index, so cancelling is O(log
+ * n). The heap is 4-ary because a move costs more than a comparison. A timer wheel would be cheaper, but needs ticks
+ * and loses the order within one.
  */
 final class TimerHeap {
     static final long NONE = Long.MAX_VALUE;
@@ -27,12 +27,15 @@ final class TimerHeap {
         return timer;
     }
 
-    /** The earliest deadline, or {@link #NONE}. */
+    /** Returns the earliest deadline, or {@link #NONE}. */
     long nextNs() {
         return size == 0 ? NONE : heap[0].atNs;
     }
 
-    /** Takes the first timer that is due and was added before {@code sequenceLimit}, or null. */
+    /**
+     * Removes and returns the first timer if it is due and was added before {@code sequenceLimit}; otherwise returns
+     * null.
+     */
     @Nullable
     Scheduled pollDue(long nowNs, long sequenceLimit) {
         if (size == 0 || heap[0].atNs > nowNs || heap[0].sequence >= sequenceLimit) {
@@ -43,7 +46,7 @@ final class TimerHeap {
         return first;
     }
 
-    /** All timers added so far have a lower sequence. */
+    /** Returns the sequence number of the next timer to be added. */
     long sequence() {
         return sequence;
     }
@@ -75,7 +78,7 @@ final class TimerHeap {
         heap[index] = null;
     }
 
-    /** Removes all timers that match. Needs no memory. */
+    /** Removes all matching timers. Allocates nothing. */
     void removeIf(Predicate<Scheduled> predicate) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
@@ -95,7 +98,7 @@ final class TimerHeap {
         }
     }
 
-    /** Timers in no order; for changing their deadlines, after which {@link #reorder} is due. */
+    /** Returns the timers in no particular order. Call {@link #reorder} after changing their deadlines. */
     List<Scheduled> snapshot() {
         return new ArrayList<>(Arrays.asList(heap).subList(0, size));
     }
@@ -123,7 +126,6 @@ final class TimerHeap {
         return (index - 1) / CHILDREN;
     }
 
-    /** Puts a timer at the free place {@code from}, or above it. */
     private void rise(Scheduled timer, int from) {
         int index = from;
         while (index > 0) {
@@ -137,7 +139,6 @@ final class TimerHeap {
         place(timer, index);
     }
 
-    /** Puts a timer at the free place {@code from}, or below it. */
     private void sink(Scheduled timer, int from) {
         int index = from;
         while (true) {

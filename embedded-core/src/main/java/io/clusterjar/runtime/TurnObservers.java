@@ -5,11 +5,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Wakes those who wait for something to change, after each turn that did something. Costs a read when nobody waits.
- * Loops come past here at every turn, so it waits by monitors, which need no memory of the heap.
+ * Wakes waiting threads after each iteration that did work. Costs one volatile read if there are none. Uses a monitor,
+ * because loops must not allocate here.
  */
 final class TurnObservers {
-    /** A world in which nothing happens is looked at again after this time all the same. */
+    /** Interval at which conditions are re-evaluated while the loops are idle. */
     private static final long LOOK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -17,12 +17,10 @@ final class TurnObservers {
     private final AtomicInteger waiting = new AtomicInteger();
     private long turns;
 
-    /** Whether the thread does not hold its lock. */
     boolean isFree() {
         return !Thread.holdsLock(this);
     }
 
-    /** A loop's turn ended. */
     void turned() {
         if (waiting.get() > 0) {
             wakeAll();
@@ -34,7 +32,7 @@ final class TurnObservers {
         notifyAll();
     }
 
-    /** Waits until {@code condition} holds; whether it did before real time {@code endNs}. */
+    /** Waits until {@code condition} holds. Returns false if real time reaches {@code endNs} first. */
     boolean await(BooleanSupplier condition, long endNs) {
         waiting.incrementAndGet();
         try {

@@ -1,10 +1,10 @@
 package io.clusterjar.runtime;
 
-/** Waiting that no interruption ends; the thread finds it again afterwards. */
+/** Waits without reacting to interrupts, and restores the interrupt flag afterwards. */
 final class Uninterrupted {
     private Uninterrupted() {}
 
-    /** Something to wait for, which can be waited for again. */
+    /** A blocking operation that can be retried. */
     interface Wait {
         void begin() throws InterruptedException;
     }

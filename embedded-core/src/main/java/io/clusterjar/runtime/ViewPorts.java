@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where clients stand: an endpoint for faults, with listening ports of its own for every node. Changed at safepoints;
- * any thread may command it.
+ * The network side of a client view: an endpoint for faults, with its own listening port for each node. Any thread may
+ * call it; changes run at safepoints.
  */
 public final class ViewPorts implements AutoCloseable, Naming {
     /** The endpoint of clients that use the nodes' own ports. */
@@ -18,7 +18,7 @@ public final class ViewPorts implements AutoCloseable, Naming {
 
     private final World world;
     private final String name;
-    /** By how others find the nodes, and so are the addresses here. */
+    /** Maps node addresses to this view's addresses, both in {@link Address#nearby} form. */
     private final Map<Address, Address> addresses = new ConcurrentHashMap<>();
 
     ViewPorts(World world, String name) {
@@ -26,38 +26,30 @@ public final class ViewPorts implements AutoCloseable, Naming {
         this.name = name;
     }
 
-    /** Its name. */
     public String name() {
         return name;
     }
 
-    /** The name that faults know it by. */
     public String endpoint() {
         return endpoint(name);
     }
 
-    /** The name that faults know the view {@code name} by. */
+    /** Returns the endpoint name that faults use for the named view. */
     public static String endpoint(String name) {
         return PREFIX + name;
     }
 
-    /**
-     * Lets it stand on a node's side: faults that name the node apply to it too. Null: on its own, outside every
-     * partition.
-     */
+    /** Colocates the view with a node, so that the node's faults also apply to it. Null removes the colocation. */
     public void placeWith(@Nullable String node) {
         world.network().place(endpoint(), node);
     }
 
-    /**
-     * The address at which this view reaches the node at {@code node}; the same when there is no such node. Any thread,
-     * also after the end.
-     */
+    /** Returns this view's address for a node, or the argument if the node is unknown. Also works after closing. */
     public Address addressOf(Address node) {
         return translate(node);
     }
 
-    /** Closes its ports; streams that are open live on. Closing twice is fine. */
+    /** Closes the view's ports. Open streams are not affected. Idempotent. */
     @Override
     public void close() {
         world.atSafepoint(() -> {
@@ -86,10 +78,7 @@ public final class ViewPorts implements AutoCloseable, Naming {
         return told;
     }
 
-    /**
-     * A node that is down will listen at {@code node} once it is back. It has an address here already, whose port is
-     * kept until then. At a safepoint.
-     */
+    /** Assigns and reserves a port for a stopped node that will listen at {@code node}. Called at a safepoint. */
     public void expect(Address node) {
         if (world.followsRealTime() && !addresses.containsKey(node.nearby())) {
             remember(node, world.ports().keepAnother(node));

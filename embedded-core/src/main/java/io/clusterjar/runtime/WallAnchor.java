@@ -2,24 +2,21 @@ package io.clusterjar.runtime;
 
 import java.time.Instant;
 
-/**
- * One moment on two clocks: {@code epochNs} of wall time, in nanoseconds since 1970, was {@code realNs} of the clock
- * that {@link System#nanoTime} reads.
- */
+/** One instant on two clocks: wall time in epoch nanoseconds, and {@link System#nanoTime}. */
 record WallAnchor(long epochNs, long realNs) {
-    /** The two clocks are read so close to each other, or it is tried again. */
+    /** Maximum time between the two clock reads. A slower attempt is repeated. */
     private static final long CLOSE_NS = 20_000;
 
     private static final int ATTEMPTS = 100;
 
-    /** A moment of virtual time. */
+    /** Returns an anchor for virtual time. */
     static WallAnchor at(long epochMs) {
         return new WallAnchor(epochMs * 1_000_000, 0);
     }
 
     /**
-     * This moment on the machine's clocks. Never behind them: a client that reads the machine's clock and then asks a
-     * node what time it is must not hear that it is earlier.
+     * Returns the current instant, erring ahead. A client that reads the system clock and then calls {@code TIME} must
+     * not get an earlier value.
      */
     static WallAnchor now() {
         long beforeNs;

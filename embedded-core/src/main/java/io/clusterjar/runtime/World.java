@@ -25,11 +25,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts nodes, and owns their time and their network. Two make one code path: {@link LiveWorld} runs nodes on threads
- * with real sockets, {@link SteppedWorld} on the caller's thread in virtual time.
+ * Hosts nodes and owns their time and network. {@link LiveWorld} runs them on threads with real sockets, and
+ * {@link SteppedWorld} runs the same code on the caller's thread in virtual time.
  */
 public abstract class World implements AutoCloseable {
-    /** Cluster time between two looks from outside, when it passes as fast as it can: half of what nodes decide in. */
+    /** Cluster time between evaluations of a polled condition during a fast-forward: half of the nodes' cron period. */
     static final Duration STRIDE = Duration.ofMillis(50);
 
     private static final Logger LOG = LazyLogger.of(World.class);
@@ -41,13 +41,13 @@ public abstract class World implements AutoCloseable {
     private final Directory directory = new Directory();
     private final PortChooser ports = new PortChooser(directory);
     private final Map<String, NodeHost> hosts = new LinkedHashMap<>();
-    /** Hosts that are dead and still have sockets. */
+    /** Dead hosts that still have sockets. */
     private final List<NodeHost> remains = new ArrayList<>();
 
-    /** What was read last for TLS: as a rule all nodes have the same settings. */
+    /** The most recently loaded contexts. Nodes usually share their TLS settings. */
     private volatile @Nullable TlsContexts tlsContexts;
 
-    /** Whether nodes outside may join the clusters of those inside. */
+    /** True if external nodes may join over the cluster bus. */
     private volatile boolean busOpen;
 
     private volatile boolean warnedOfPeers;
@@ -56,10 +56,10 @@ public abstract class World implements AutoCloseable {
     private Runnable atEnd = () -> {};
     private final Map<String, Integer> lives = new LinkedHashMap<>();
     private final Map<String, ViewPorts> views = new LinkedHashMap<>();
-    /** Processes that speak for a node, by the address from which they do. Changed at safepoints. */
+    /** Maps the source address of a server process to its node's endpoint. Changed at safepoints. */
     private final Map<String, String> speakers = new LinkedHashMap<>();
 
-    /** Its {@code secret} is null when all of its chance comes from the seed. */
+    /** Creates a runtime. If {@code secret} is null, secrets are also derived from the seed. */
     World(long seed, WallAnchor wall, double speed, @Nullable RandomSource secret) {
         this.seed = seed;
         this.random = new SeededRandom(seed, secret);
@@ -67,24 +67,20 @@ public abstract class World implements AutoCloseable {
         this.network = new VirtualNetwork(random.fork("faults"), this::loopTimeNs, this::atSafepoint);
     }
 
-    /** What all its chance comes from. */
     public final long seed() {
         return seed;
     }
 
-    /** The world's time. */
     public final ClusterTime time() {
         return time;
     }
 
-    /** The world's network and its faults. */
     public final VirtualNetwork network() {
         return network;
     }
 
     /**
-     * Opens the cluster bus of nodes that are hosted from now on to nodes outside, which have a clock of their own.
-     * Without it a bus has no port of the machine: it costs nothing, and nobody disturbs.
+     * Lets external nodes connect to the cluster bus of nodes hosted from now on. Otherwise the bus binds no real port.
      */
     public final void openBus() {
         busOpen = true;
@@ -94,12 +90,12 @@ public abstract class World implements AutoCloseable {
         return busOpen && followsRealTime();
     }
 
-    /** Who connects from the address {@code host} of this machine stands at {@code endpoint}. At a safepoint. */
+    /** Attributes connections from the local address {@code host} to {@code endpoint}. Called at a safepoint. */
     final void speaks(String host, String endpoint) {
         speakers.put(host, endpoint);
     }
 
-    /** The endpoint at which they stand who connect from an address of this machine, if it is a node's. */
+    /** Returns the endpoint registered for a source address, or null. */
     final @Nullable String speaker(String host) {
         return speakers.get(host);
     }
@@ -109,7 +105,7 @@ public abstract class World implements AutoCloseable {
         return "simulation";
     }
 
-    /** A node outside has connected by the cluster bus. On a loop. */
+    /** Called on a loop when an external node connects to the cluster bus. */
     final void peerCame(Address from) {
         if (!time.isReal() && !warnedOfPeers) {
             warnedOfPeers = true;
@@ -120,7 +116,7 @@ public abstract class World implements AutoCloseable {
         }
     }
 
-    /** Nodes outside that are connected by the cluster bus, in the order in which they came. At a safepoint. */
+    /** Returns the addresses of external nodes connected to the cluster bus. Called at a safepoint. */
     final List<Address> peersOutside() {
         List<Address> peers = new ArrayList<>();
         for (NodeHost host : hosts.values()) {
@@ -130,9 +126,9 @@ public abstract class World implements AutoCloseable {
     }
 
     /**
-     * Makes a home for a node, on the loop that has the fewest.
+     * Creates a host on the loop with the fewest nodes.
      *
-     * @throws IllegalArgumentException when the name is in use by a node that is alive
+     * @throws IllegalArgumentException if a live node has this name
      */
     public final NodeHost host(String endpoint) {
         NodeHost[] made = new NodeHost[1];
@@ -147,7 +143,8 @@ public abstract class World implements AutoCloseable {
                     least = loop;
                 }
             }
-            // Each life draws anew: a restarted process that repeated its ids would pass for the one that died.
+            // Each incarnation gets its own random stream. A restarted node must not repeat the IDs of the previous
+            // one.
             int life = lives.merge(endpoint, 1, Integer::sum);
             NodeHost host =
                     new NodeHost(this, endpoint, ++hostCount, least, random.fork("node " + endpoint + " life " + life));
@@ -158,10 +155,7 @@ public abstract class World implements AutoCloseable {
         return made[0];
     }
 
-    /**
-     * A place for clients to stand: listening ports of its own for every node, and an endpoint {@code client:name} for
-     * faults. The same name gives the same view.
-     */
+    /** Returns the named client view, creating it and its ports if necessary. Its endpoint is {@code client:name}. */
     public final ViewPorts view(String name) {
         ViewPorts[] found = new ViewPorts[1];
         atSafepoint(() -> {
@@ -179,7 +173,7 @@ public abstract class World implements AutoCloseable {
             }
             return view;
         } catch (RuntimeException | Error e) {
-            view.close(); // with ports for some nodes only it would be of no use
+            view.close(); // a view is useless unless it reaches every node
             throw e;
         }
     }
@@ -193,7 +187,7 @@ public abstract class World implements AutoCloseable {
         return last;
     }
 
-    /** The hosts that are alive, in the order in which they were made. */
+    /** Returns the live hosts in creation order. */
     public final List<NodeHost> hosts() {
         List<NodeHost> all = new ArrayList<>();
         atSafepoint(() -> all.addAll(hosts.values()));
@@ -201,30 +195,25 @@ public abstract class World implements AutoCloseable {
     }
 
     /**
-     * Runs {@code action} while every loop stands still, and returns when it is done; what it throws, this throws. This
-     * is how faults, clock changes, questions and starting and stopping of nodes come in. On a loop's own thread it is
-     * run directly.
+     * Runs {@code action} while all loops are stopped, waits for it and rethrows its failure. Faults, clock changes,
+     * queries and lifecycle operations all use this. On a loop's thread, the action runs on that thread.
      *
-     * <p>This is the only lock there is. Nobody may come here with another one in hand that somebody at a safepoint
-     * could want.
+     * <p>The safepoint is the runtime's global lock. Callers must not hold a lock that a safepoint action may need.
      *
-     * @throws WorldClosedException when the world is closed, or was meanwhile
+     * @throws WorldClosedException if the runtime is closed before or during the call
      */
     public abstract void atSafepoint(Runnable action);
 
     /**
-     * Runs {@code question} on the node's loop and waits for the answer; also when the node is paused. What it throws,
-     * this throws. Not for nodes' own callbacks, which would wait for each other.
+     * Runs {@code action} on the node's loop, even if the node is paused, and returns its result or rethrows its
+     * failure. Must not be called from node callbacks, which could deadlock.
      */
     public abstract <T extends @Nullable Object> T call(NodeHost host, Callable<T> question);
 
-    /**
-     * Asks something while all loops stand still; the question must change nothing. May cost less than
-     * {@link #atSafepoint}.
-     */
+    /** Runs a read-only query while all loops are stopped. May be cheaper than {@link #atSafepoint}. */
     public abstract <T extends @Nullable Object> T look(Supplier<T> question);
 
-    /** Asks something while all loops stand still; of a closed world, how it stood last. */
+    /** Like {@link #look}, but reads the final state if the runtime is closed. */
     public final <T extends @Nullable Object> T query(Supplier<T> question) {
         if (!isClosed()) {
             try {
@@ -238,12 +227,7 @@ public abstract class World implements AutoCloseable {
         return question.get();
     }
 
-    /**
-     * Runs {@code action} while all loops stand still, unless this is closed, also meanwhile: then there is nothing
-     * left to act on.
-     *
-     * @return whether it was run
-     */
+    /** Runs {@code action} at a safepoint. Returns false instead if the runtime is closed. */
     public final boolean ifOpen(Runnable action) {
         if (isClosed()) {
             return false;
@@ -257,71 +241,69 @@ public abstract class World implements AutoCloseable {
     }
 
     /**
-     * Whether the caller may wait for nodes that go on without him: not where they stand still for him, nor where
-     * nothing happens but by him.
+     * Returns true if the caller may block while the nodes run. It may not at a safepoint, on a loop or in virtual
+     * time.
      */
     public abstract boolean mayWait();
 
     /**
-     * Waits until {@code condition} holds, which is looked at while all loops stand still, after each turn that did
-     * something.
+     * Waits until {@code condition} holds. It is evaluated with all loops stopped, after each iteration that did work.
      *
-     * @param deadline time after which it is given up: real time in a live world, cluster time in a stepped one
-     * @param fastForward how much cluster time may pass as fast as it can meanwhile; zero lets time run as it does
-     * @return whether it held
+     * @param deadline real time, or cluster time in a virtual-time runtime
+     * @param fastForward the cluster time that may be skipped while waiting, or zero to leave the clock alone
+     * @return true if the condition held
      */
     public abstract boolean await(BooleanSupplier condition, Duration deadline, Duration fastForward);
 
     /**
-     * As {@link #await}, but in a live world the loops go on while the condition is looked at: it may ask nodes through
-     * clients, wait for other threads, and take its time. What it asks in several questions is of several moments. When
-     * as much cluster time has passed as may, a live world goes on in real time until the deadline.
+     * Like {@link #await}, but in real time the loops keep running during the evaluation. The condition may therefore
+     * use clients and block, but does not see a consistent state. After the fast-forward, the wait continues in real
+     * time until the timeout.
      */
     public abstract boolean poll(BooleanSupplier condition, Duration deadline, Duration fastForward);
 
-    /** Says what is done when this is closed: once, while everything stands still and the nodes still live. */
+    /** Sets an action that runs once on closing, at a safepoint and before the nodes are killed. */
     public final void atEnd(Runnable action) {
         atSafepoint(() -> atEnd = action);
     }
 
     /**
-     * Ends all nodes. When it returns, also to those who close at the same time, sockets, selectors and threads are
-     * gone. Closing twice is fine.
+     * Kills all nodes. All sockets, selectors and threads are released on return, also for concurrent callers.
+     * Idempotent.
      *
-     * @throws IllegalStateException on a thread of its own, or where everything stands still for the caller
+     * @throws IllegalStateException if called on one of the runtime's threads or at a safepoint
      */
     @Override
     public abstract void close();
 
-    /** Whether it is closed: whatever was to be done in it is done or will not be. Any thread. */
     public abstract boolean isClosed();
 
-    /** Runs {@code task} after {@code delay} of base time, between two turns of the nodes. At a safepoint. */
+    /** Runs {@code task} on the first loop after {@code delay} of base time. Called at a safepoint. */
     public final void after(Duration delay, Runnable task) {
         loops().get(0).schedule(time.nowNs() + TimeLimits.check("delay", delay).toNanos(), task);
     }
 
-    /** Runs {@code errand}, which may take a while and touches no node, where it holds up none. */
+    /** Runs a slow task that accesses no node state, without blocking any node. */
     abstract void aside(Runnable errand);
 
-    /** Waits for all errands to end, so that time does not run away from them; whether there were any. */
+    /** Waits for all background tasks, so that a clock advance does not outrun them. Returns true if there were any. */
     abstract boolean awaitErrands();
 
     abstract List<EventLoop> loops();
 
-    /** What one more node, or its disk, may claim of memory; used by one thread at a time. */
+    /** Returns a memory budget for one node or disk, to be used by one thread at a time. */
     public abstract Memory memory();
 
-    /** Whether its time follows real time by itself; else it passes only when it is told to. */
+    /** Returns true if the clock runs by itself, and false in virtual time. */
     public abstract boolean followsRealTime();
 
-    /** Refuses what needs real time. */
+    /** Throws in virtual time. */
     abstract void requireRealTime(String verb);
 
     /** Advances by {@code durationNs} or until the condition holds. */
     abstract boolean advance(long durationNs, BooleanSupplier condition);
 
-    /** Nobody comes back as {@code endpoint}, which is dead: the ports that are kept for it are anybody's now. */
+    /** Releases the ports reserved for a dead node that will not restart. */
     public final void releasePorts(String endpoint) {
         ports.kept().release(endpoint);
     }
@@ -342,7 +324,7 @@ public abstract class World implements AutoCloseable {
         return new ArrayList<>(hosts.values());
     }
 
-    /** At a safepoint, or on the host's loop, while others may fail on theirs. */
+    /** Called at a safepoint or on the host's loop. Synchronised because nodes on other loops may fail concurrently. */
     final void forget(NodeHost host) {
         synchronized (hosts) {
             if (hosts.remove(host.endpoint(), host)) {
@@ -368,6 +350,6 @@ public abstract class World implements AutoCloseable {
         return time.nowNs();
     }
 
-    /** A turn did something, in a world that is stepped or advanced. */
+    /** Called during a clock advance after each iteration that did work. */
     void turned() {}
 }

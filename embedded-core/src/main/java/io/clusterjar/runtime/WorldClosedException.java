@@ -1,6 +1,6 @@
 package io.clusterjar.runtime;
 
-/** Nothing can be done in a world that is closed, or was while one waited for it. */
+/** Thrown if the runtime is closed before or during a call. */
 public final class WorldClosedException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

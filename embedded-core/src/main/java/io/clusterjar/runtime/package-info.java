@@ -1,8 +1,9 @@
 /**
- * What turns nodes into something that runs: event loops, clocks, sockets and disks. A world hosts nodes and owns their
- * time and their network; {@link io.clusterjar.runtime.LiveWorld} runs them on threads with real sockets,
- * {@link io.clusterjar.runtime.SteppedWorld} on the caller's thread in virtual time. Node code never sees this package,
- * only the ports that it implements.
+ * Runs nodes, and implements their ports with event loops, clocks, sockets and disks. A
+ * {@link io.clusterjar.runtime.World} owns time and the network, and gives each node a
+ * {@link io.clusterjar.runtime.NodeHost}. {@link io.clusterjar.runtime.LiveWorld} uses threads and real sockets;
+ * {@link io.clusterjar.runtime.SteppedWorld} runs on the caller's thread in virtual time. This package and node code
+ * depend only on the ports, never on each other.
  */
 @NullMarked
 package io.clusterjar.runtime;

@@ -14,21 +14,18 @@ final class DescriptorReserve {
 
     private final Deque<SocketChannel> held = new ArrayDeque<>();
 
-    /** Creates an empty reserve. */
     DescriptorReserve() throws IOException {
         // On JDK 17 the first close initializes a class that needs two descriptors. If that fails, no socket of this
         // JVM can ever be closed.
         SocketChannel.open().close();
     }
 
-    /** Takes the descriptors that are missing from the reserve. */
     void fill() throws IOException {
         while (held.size() < SIZE) {
             held.push(SocketChannel.open());
         }
     }
 
-    /** Returns all descriptors to the process. */
     void release() throws IOException {
         while (!held.isEmpty()) {
             held.pop().close();

@@ -13,11 +13,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The sockets of one event loop: a selector, and the one buffer that all reads of the loop go through. Used by one
- * thread at a time; only {@link #wakeup} may come from anywhere.
+ * The selector of one event loop, and the I/O buffers that its sockets share. Used by one thread at a time, except for
+ * {@link #wakeup}.
  */
 public final class Poller {
-    /** Length of the buffer that reads go through. */
     public static final int READ_BUFFER_BYTES = 64 * 1024;
 
     private final Memory memory;
@@ -30,18 +29,16 @@ public final class Poller {
     private final List<SelectionKey> ready = new ArrayList<>();
     private final Consumer<SelectionKey> collect = ready::add;
 
-    /** Something whose channel is registered. */
+    /** The handler of a registered channel. */
     interface Channel {
-        /** The channel can do what it was registered for. */
         void onReady(SelectionKey key);
     }
 
-    /** Opens the selector; {@code memory} is what its sockets live in. */
     public Poller(Memory memory) {
         this(memory, TcpPlatform.SYSTEM);
     }
 
-    /** Opens the selector for sockets that follow the rules of {@code platform}. */
+    /** Opens a selector whose sockets follow the rules of {@code platform}. */
     public Poller(Memory memory, TcpPlatform platform) {
         this.memory = memory;
         this.platform = platform;
@@ -53,7 +50,7 @@ public final class Poller {
         }
     }
 
-    /** Looks for channels that are ready now; {@link #handleReady} is next when there are any. */
+    /** Polls without blocking. If it returns true, the caller must call {@link #handleReady}. */
     public boolean selectNow() {
         try {
             selector.selectNow(collect);
@@ -64,9 +61,10 @@ public final class Poller {
     }
 
     /**
-     * Waits until a channel is ready, somebody wakes it up, or time is over; {@link #handleReady} is next.
+     * Blocks until a channel is ready, {@link #wakeup} is called or the timeout expires. The caller must then call
+     * {@link #handleReady}.
      *
-     * @param timeoutMs 0 waits without end
+     * @param timeoutMs 0 for no timeout
      */
     public void await(long timeoutMs) {
         try {
@@ -76,13 +74,13 @@ public final class Poller {
         }
     }
 
-    /** Handles the channels that were found ready; returns how many. */
+    /** Handles the ready channels and returns their number. */
     public int handleReady() {
         int count = ready.size();
         if (count == 0) {
             return 0;
         }
-        // Collected first: a handler may close channels, which must not happen inside a selection.
+        // Keys are collected first because a handler may close channels, which is not allowed during a selection.
         try {
             for (int i = 0; i < count; i++) {
                 SelectionKey key = ready.get(i);
@@ -96,35 +94,32 @@ public final class Poller {
         return count;
     }
 
-    /**
-     * Leaves the channels that were found ready for the next poll, which finds them again; returns 0, for none was
-     * handled.
-     */
+    /** Skips the ready channels and returns 0. The next poll selects them again. */
     public int forgetReady() {
         ready.clear();
         return 0;
     }
 
-    /** Lets a waiting {@link #await} return. Any thread. */
+    /** Wakes a blocked {@link #await}. Thread-safe. */
     public void wakeup() {
         selector.wakeup();
     }
 
     /**
-     * Makes the kernel forget closed channels now, so that their ports are free. Channels found ready meanwhile are
-     * found again by the next poll.
+     * Deregisters closed channels now, which frees their ports. Channels that are ready are selected again by the next
+     * poll.
      */
     public void releasePorts() {
-        selector.wakeup(); // a guest would wait for the owner, who may wait already or be about to
+        selector.wakeup(); // otherwise an in-process caller would block behind the loop's own select
         try {
             selector.selectNow(key -> {});
         } catch (IOException e) {
             throw new UncheckedIOException("select: " + e.getMessage(), e);
         }
-        selector.wakeup(); // a guest may have come just before the owner's wait, and swallowed what was to end that
+        selector.wakeup(); // selectNow may have consumed a wakeup meant for the loop's thread
     }
 
-    /** Closes the selector, and the channels of those who could not close them. Closing twice is fine. */
+    /** Closes the selector and any channels still registered. Idempotent. */
     public void close() {
         if (!selector.isOpen()) {
             return;
@@ -143,7 +138,7 @@ public final class Poller {
     SelectionKey register(SelectableChannel channel, int operations, Channel handler) throws IOException {
         channel.configureBlocking(false);
         SelectionKey key = channel.register(selector, operations, handler);
-        selector.wakeup(); // a guest may have come while the owner waits, or is about to; a wait sees no changes
+        selector.wakeup(); // the loop may be blocked in select, which does not see an in-process caller's change
         return key;
     }
 
@@ -153,20 +148,19 @@ public final class Poller {
             int after = wanted ? before | operation : before & ~operation;
             if (after != before) {
                 key.interestOps(after);
-                key.selector().wakeup(); // a guest may have changed it while the owner waits; a wait sees no changes
+                // the loop may be blocked in select, which does not see an in-process caller's change
+                key.selector().wakeup();
             }
         } catch (CancelledKeyException e) {
-            // The channel was closed meanwhile: there is nothing left to be interested in.
+            // The channel was closed concurrently, so its interest set is irrelevant.
             assert !key.isValid();
         }
     }
 
-    /** What its sockets live in. */
     public Memory memory() {
         return memory;
     }
 
-    /** Returns the operating system's TCP rules. */
     public TcpPlatform platform() {
         return platform;
     }

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes that the kernel has not taken yet. A few are in one buffer, which is used again; of many nothing is moved or
- * copied to make room for more, so they take no more memory than there are.
+ * Outgoing bytes that the kernel has not yet accepted. Small amounts share one reusable buffer. Larger amounts form a
+ * chain of chunks, so that growing the queue never copies it.
  */
 final class SendQueue {
     private static final int FIRST_BUFFER_BYTES = 1024;
@@ -25,21 +25,19 @@ final class SendQueue {
     private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
     private int head;
     private int tail;
-    /** What follows the buffer; null while nothing does. */
+    /** The chunks after {@code buffer}, or null if there are none. */
     private @Nullable Fifo<Piece> more;
 
     private long moreBytes;
 
-    /** How many there are. */
     long sizeBytes() {
         return tail - head + moreBytes;
     }
 
     boolean isEmpty() {
-        return head == tail; // more follows only where there is something to follow
+        return head == tail; // chunks exist only behind a non-empty buffer
     }
 
-    /** Adds a copy of bytes. */
     void add(byte[] bytes, int offset, int length) {
         if (more != null || (buffer.length - tail < length && !makesRoom(length))) {
             addPieces(bytes, offset, length);
@@ -65,7 +63,7 @@ final class SendQueue {
         return true;
     }
 
-    /** All or nothing: what there is no memory for must not leave a hole. */
+    /** Appends all bytes or none, so that an allocation failure cannot leave a gap in the stream. */
     private void addPieces(byte[] bytes, int offset, int length) {
         Piece last = more == null ? null : more.get(more.size() - 1);
         int fits = last == null ? 0 : Math.min(length, last.bytes.length - last.end);
@@ -85,7 +83,7 @@ final class SendQueue {
         }
     }
 
-    /** Adds the first {@code length} bytes of an array that nobody else uses any more: they are not copied. */
+    /** Appends the first {@code length} bytes without copying. The queue takes ownership of the array. */
     void take(byte[] bytes, int length) {
         if (length == 0) {
             return;
@@ -103,19 +101,19 @@ final class SendQueue {
         more = pieces;
     }
 
-    /** Lets what the buffer has grown by go, if nothing is in it. */
+    /** Shrinks an empty buffer to its initial size. */
     void shrink() {
         if (isEmpty() && buffer.length > FIRST_BUFFER_BYTES) {
             buffer = new byte[FIRST_BUFFER_BYTES];
         }
     }
 
-    /** Shows the next bytes, as many as {@code to} has room for. */
+    /** Copies the next bytes into {@code to} without removing them. */
     void copyTo(ByteBuffer to) {
         to.put(buffer, head, Math.min(tail - head, to.remaining()));
     }
 
-    /** The first {@code count} of those that were shown are on their way. */
+    /** Removes {@code count} of the bytes last copied by {@link #copyTo}. */
     void remove(int count) {
         head += count;
         if (head == tail) {

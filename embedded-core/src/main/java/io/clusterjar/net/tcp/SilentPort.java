@@ -18,7 +18,7 @@ import java.util.List;
  */
 public final class SilentPort implements AutoCloseable {
     private static final int QUEUE = 1;
-    /** A system may take a few more than it was told. */
+    /** The kernel may queue a few more connections than the backlog allows. */
     private static final int MAX_FILLERS = 16;
 
     /** More than any system admits to a backlog of {@link #QUEUE}. */
@@ -33,10 +33,10 @@ public final class SilentPort implements AutoCloseable {
     }
 
     /**
-     * Takes a port that nobody listens on.
+     * Binds a free port and fills its backlog.
      *
-     * @param waiting connections from before that will hear nothing more either; they are closed with this
-     * @throws UncheckedIOException when it cannot be had
+     * @param waiting earlier connections that must also stay unanswered; closed with this port
+     * @throws UncheckedIOException if the port cannot be bound
      */
     public static SilentPort open(Address at, List<SocketChannel> waiting, TcpPlatform platform) {
         SilentPort port = new SilentPort(TcpDoor.bind(at.host(), at.port(), QUEUE), waiting);
@@ -76,11 +76,11 @@ public final class SilentPort implements AutoCloseable {
                 filler.configureBlocking(false);
                 boolean connected = filler.connect(here) || filler.finishConnect();
                 if (!connected) {
-                    return; // it was thrown away, as all that come after it
+                    return; // the backlog is full, so this and all later attempts are dropped
                 }
                 filler.setOption(StandardSocketOptions.SO_LINGER, 0);
             } catch (ConnectException e) {
-                return; // a system that refuses what it has no room for
+                return; // this system refuses connections when the backlog is full
             }
         }
     }
@@ -90,7 +90,6 @@ public final class SilentPort implements AutoCloseable {
         return channel;
     }
 
-    /** Gives the port back. */
     @Override
     public void close() {
         try {

@@ -14,12 +14,12 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 
 /**
- * A socket that never blocks: reads go to its listener, writes are kept until the kernel takes them. It asks for
- * writability only while the kernel's buffer is full.
+ * A non-blocking socket. Received data goes to its handler, and written data is queued until the kernel accepts it. It
+ * registers for {@code OP_WRITE} only while the kernel's send buffer is full.
  */
 public final class TcpConnection implements Poller.Channel {
     private static final Logger LOG = LazyLogger.of(TcpConnection.class);
-    /** So that one fast sender does not starve the others of a loop. */
+    /** Prevents one fast sender from starving the other connections of the loop. */
     private static final int MAX_READS_PER_TURN = 4;
 
     private final Poller poller;
@@ -32,24 +32,22 @@ public final class TcpConnection implements Poller.Channel {
     private boolean closing;
     private boolean connecting;
 
-    /** Hears what happens. */
+    /** Receives the events of a connection. */
     public interface Listener {
-        /** An outgoing connection stands. */
         default void onConnected() {}
 
-        /** An outgoing connection could not be made. */
         default void onConnectFailed(IOException cause) {}
 
-        /** Bytes arrived; they are valid during the call. */
+        /** Called with received bytes, which are valid only during the call. */
         void onBytes(byte[] bytes, int lengthBytes);
 
-        /** The other side closed, or reset; the socket is closed unless bytes are left to send. */
+        /** Called when the peer closes or resets the connection. After a reset, the socket is already closed. */
         void onEnd(boolean reset);
 
-        /** All that was kept has been sent. */
+        /** Called when data that had backed up has all been sent. */
         default void onDrained() {}
 
-        /** The socket is gone. */
+        /** Called after the socket has been closed. */
         default void onGone() {}
     }
 
@@ -72,12 +70,10 @@ public final class TcpConnection implements Poller.Channel {
         return channel.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY);
     }
 
-    /** Takes over a connection that was accepted. */
     public static TcpConnection accepted(Poller poller, SocketChannel channel, Listener listener) throws IOException {
         return new TcpConnection(poller, channel, false, listener);
     }
 
-    /** Begins to connect. */
     public static TcpConnection connect(Poller poller, InetSocketAddress to, Listener listener) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
@@ -96,12 +92,9 @@ public final class TcpConnection implements Poller.Channel {
     }
 
     /**
-     * Lets the kernel ask the other side, when it has been silent, whether it is still there, and end the connection when
-     * nothing answers. Where it can't be told the times it has its own, which are hours.
+     * Configures TCP keepalive in the kernel. If the platform lacks the timing options, its defaults of hours apply.
      *
-     * @param idleMs silence before it is asked; 0: never
-     * @param intervalMs time between two questions
-     * @param probes questions without an answer after which the connection ends
+     * @param idleMs idle time before the first probe, or 0 to disable keepalive
      */
     public void keepAlive(long idleMs, long intervalMs, int probes) {
         if (!isTcp()) {
@@ -114,7 +107,7 @@ public final class TcpConnection implements Poller.Channel {
                 keepAliveOption("TCP_KEEPINTERVAL", seconds(intervalMs));
                 keepAliveOption("TCP_KEEPCOUNT", probes);
             }
-        } catch (IOException e) { // longer than this kernel counts, or the other side was faster
+        } catch (IOException e) { // the value exceeds the kernel's limit, or the peer has already closed
             LOG.log(Level.DEBUG, listener + ": cannot set the TCP keepalive time to " + idleMs + "ms", e);
         }
     }
@@ -123,8 +116,8 @@ public final class TcpConnection implements Poller.Channel {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(1, ms / 1000));
     }
 
-    /** Not every JDK has these; they are found by name, for their class is in a module that may be missing. */
-    @SuppressWarnings("unchecked") // its type is looked at
+    /** Sets an extended option, if supported. Looks it up by name because the {@code jdk.net} module may be absent. */
+    @SuppressWarnings("unchecked") // the option's type is checked
     private void keepAliveOption(String name, int value) throws IOException {
         for (SocketOption<?> option : channel.supportedOptions()) {
             if (option.name().equals(name) && option.type() == Integer.class) {
@@ -133,48 +126,44 @@ public final class TcpConnection implements Poller.Channel {
         }
     }
 
-    /** Resets a connection that nobody takes over. */
+    /** Resets an accepted connection that will not be served. */
     public static void refuse(SocketChannel channel) throws IOException {
         channel.setOption(StandardSocketOptions.SO_LINGER, 0);
         channel.close();
     }
 
-    /** The address of the other side. */
     public InetSocketAddress remote() throws IOException {
         return (InetSocketAddress) channel.getRemoteAddress();
     }
 
-    /** The address of this side. */
     public InetSocketAddress local() throws IOException {
         return (InetSocketAddress) channel.getLocalAddress();
     }
 
-    /** Whether the socket exists. */
     public boolean isOpen() {
         return channel.isOpen();
     }
 
-    /** Keeps a copy of bytes until {@link #flush}. */
+    /** Queues a copy of the bytes until {@link #flush}. */
     public void write(byte[] bytes, int offset, int length) {
         queue.add(bytes, offset, length);
     }
 
-    /** {@link #write} for the first {@code length} bytes of an array that is this connection's from now on. */
+    /** Like {@link #write}, but takes ownership of the array. */
     public void take(byte[] bytes, int length) {
         queue.take(bytes, length);
     }
 
-    /** Lets go what was used to keep bytes, if there are none. */
+    /** Shrinks the send queue if it is empty. */
     public void shrink() {
         queue.shrink();
     }
 
-    /** Bytes kept. */
     public long pendingBytes() {
         return queue.sizeBytes();
     }
 
-    /** Gives the kernel what it takes. */
+    /** Writes as much queued data as the kernel accepts. */
     public void flush() {
         if (!writing || connecting || !channel.isOpen()) {
             return;
@@ -193,7 +182,7 @@ public final class TcpConnection implements Poller.Channel {
                 }
             }
         } catch (IOException e) {
-            // What reading tells of the other side comes first; a broken pipe is told as a reset.
+            // A broken pipe is reported as a reset.
             fail();
             return;
         }
@@ -208,7 +197,7 @@ public final class TcpConnection implements Poller.Channel {
         }
     }
 
-    /** Reads only while {@code reads}, writes only while {@code writes}. */
+    /** Enables or disables reading and writing. */
     public void serve(boolean reads, boolean writes) {
         reading = reads;
         writing = writes;
@@ -224,7 +213,7 @@ public final class TcpConnection implements Poller.Channel {
         }
     }
 
-    /** Closes once all is sent; nothing more is read. */
+    /** Stops reading, and closes once the queued data has been sent. */
     public void closeWhenSent() {
         closing = true;
         if (queue.isEmpty() && writing) {
@@ -235,7 +224,7 @@ public final class TcpConnection implements Poller.Channel {
         }
     }
 
-    /** Closes at once; what is kept is lost. */
+    /** Closes immediately and discards queued data. */
     public void close() {
         if (!channel.isOpen()) {
             return;
@@ -249,13 +238,13 @@ public final class TcpConnection implements Poller.Channel {
         }
     }
 
-    /** Closes at once with a reset. */
+    /** Closes immediately with a TCP reset. */
     public void reset() {
         if (channel.isOpen()) {
             try {
                 channel.setOption(StandardSocketOptions.SO_LINGER, 0);
             } catch (IOException e) {
-                // The other side was faster: closing is all that is left to do.
+                // The peer has already closed, so a normal close is enough.
                 assert !channel.isConnected() || e.getMessage() != null;
             }
             close();
@@ -270,7 +259,7 @@ public final class TcpConnection implements Poller.Channel {
         }
     }
 
-    /** What this socket needs of memory cannot be had: it is this one that ends. */
+    /** Handles I/O. An {@code OutOfMemoryError} closes only this connection. */
     @Override
     public void onReady(SelectionKey ready) {
         try {
@@ -325,7 +314,7 @@ public final class TcpConnection implements Poller.Channel {
                 return;
             }
             if (length < 0 && i > 0) {
-                return; // what came before it is answered first: the end is there in the next turn as well
+                return; // reply to the data first; the next iteration reads the end of stream again
             }
             if (length < 0) {
                 Poller.interest(key, SelectionKey.OP_READ, false);

@@ -19,11 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A listening socket. While it is barred the kernel still accepts into its backlog, but nobody is served. */
+/** A listening socket. While accepting is suspended, the kernel still completes connections into the backlog. */
 public final class TcpDoor implements Poller.Channel {
     private static final Logger LOG = LazyLogger.of(TcpDoor.class);
 
-    /** Connections that the kernel keeps waiting, as Redis' tcp-backlog. */
+    /** The default of Redis' {@code tcp-backlog}. */
     public static final int BACKLOG = 511;
 
     private static final int MAX_ACCEPTS_PER_TURN = 1000;
@@ -33,12 +33,15 @@ public final class TcpDoor implements Poller.Channel {
     private final SelectionKey key;
     private final Guest guest;
 
-    /** Receives connections that were accepted. */
+    /** Receives accepted connections. */
     public interface Guest {
-        /** A connection came in; it is not yet registered anywhere. */
+        /** Called with a new connection that is not yet registered with a selector. */
         void onAccept(SocketChannel channel) throws IOException;
 
-        /** The kernel could not accept, as when no file descriptors are left; trying again at once would not help. */
+        /**
+         * Called when {@code accept} fails, for example for lack of file descriptors. An immediate retry would fail
+         * again.
+         */
         void onTrouble(IOException cause);
     }
 
@@ -50,9 +53,9 @@ public final class TcpDoor implements Poller.Channel {
     }
 
     /**
-     * Binds a listening channel that is not yet served.
+     * Binds a listening channel without registering it.
      *
-     * @throws UncheckedIOException when it cannot, naming the port
+     * @throws UncheckedIOException if the address cannot be bound
      */
     public static ServerSocketChannel bind(String host, int port) {
         return bind(host, port, BACKLOG);
@@ -65,7 +68,7 @@ public final class TcpDoor implements Poller.Channel {
             channel = ServerSocketChannel.open(familyOf(address));
             channel.bind(new InetSocketAddress(address, port), backlog);
             return channel;
-        } catch (UnsupportedOperationException e) { // by IPv6 on a machine that has none
+        } catch (UnsupportedOperationException e) { // an IPv6 address on a machine without IPv6
             throw cannotListen(host, port, channel, new IOException("Address family not supported", e));
         } catch (IOException e) {
             throw cannotListen(host, port, channel, e);
@@ -86,7 +89,7 @@ public final class TcpDoor implements Poller.Channel {
         return new UncheckedIOException("cannot listen on " + host + ":" + port + ": " + cause.getMessage(), cause);
     }
 
-    /** Serves a bound channel. */
+    /** Starts accepting on a bound channel. */
     public static TcpDoor open(Poller poller, ServerSocketChannel channel, Guest guest) {
         try {
             return new TcpDoor(poller, channel, guest);
@@ -96,17 +99,15 @@ public final class TcpDoor implements Poller.Channel {
         }
     }
 
-    /** The port it listens on. */
     public int port() {
         return channel.socket().getLocalPort();
     }
 
-    /** Serves nobody while {@code barred}. */
     public void bar(boolean barred) {
         Poller.interest(key, SelectionKey.OP_ACCEPT, !barred);
     }
 
-    /** Stops listening, as {@link #close}, and hands over who has come and was not served yet. */
+    /** Closes the listener and returns the connections from its backlog. */
     public List<SocketChannel> leave() {
         List<SocketChannel> waiting = new ArrayList<>();
         try {
@@ -114,13 +115,13 @@ public final class TcpDoor implements Poller.Channel {
                 waiting.add(next);
             }
         } catch (IOException e) {
-            acceptFailed(e); // those in the queue are lost
+            acceptFailed(e); // the remaining backlog is lost
         }
         close();
         return waiting;
     }
 
-    /** Stops listening. The port is free after the poller settled. */
+    /** Stops listening. The port is free after the next select or {@link Poller#releasePorts}. */
     public void close() {
         try {
             channel.close();
@@ -141,7 +142,7 @@ public final class TcpDoor implements Poller.Channel {
                 try {
                     guest.onAccept(accepted);
                 } catch (IOException e) {
-                    closeQuietly(accepted, e); // the guest left before it was served
+                    closeQuietly(accepted, e); // the client has already disconnected
                 } catch (OutOfMemoryError e) {
                     closeQuietly(accepted, e);
                     Warnings.log(LOG, Level.WARNING, "", guest, ": out of memory; closed a new connection", e);

@@ -1,22 +1,21 @@
 package io.clusterjar.net.virtual;
 
 /**
- * One whole packet of the cluster bus on its way.
+ * One complete cluster bus packet in transit.
  *
- * @param link where it travels
- * @param bytes the packet, header included; not to be changed
+ * @param bytes the packet including its header; must not be modified
  */
 public record BusMessage(LinkId link, byte[] bytes) {
     private static final int LENGTH_OFFSET = 4;
     private static final int TYPE_OFFSET = 12;
     private static final int MINIMUM_BYTES = 16;
 
-    /** The packet's type as its header says it, or -1 when it is too short to have one. */
+    /** Returns the type from the header, or -1 if the packet is too short. */
     public int type() {
         return bytes.length < TYPE_OFFSET + 2 ? -1 : (bytes[TYPE_OFFSET] & 0xff) << 8 | bytes[TYPE_OFFSET + 1] & 0xff;
     }
 
-    /** The length of the packet that begins at {@code offset}, or -1 when none does. */
+    /** Returns the length of the complete packet at {@code offset}, or -1 if there is none. */
     static int lengthAt(byte[] bytes, int offset, int end) {
         if (end - offset < MINIMUM_BYTES) {
             return -1;
@@ -25,7 +24,7 @@ public record BusMessage(LinkId link, byte[] bytes) {
         return length >= MINIMUM_BYTES && length <= end - offset ? length : -1;
     }
 
-    /** The length that the packet at {@code offset} says it has, or -1 when none begins there. */
+    /** Returns the length field of the header at {@code offset}, or -1 if the signature is missing. */
     static int claimedLengthAt(byte[] bytes, int offset) {
         if (bytes[offset] != 'R' || bytes[offset + 1] != 'C' || bytes[offset + 2] != 'm' || bytes[offset + 3] != 'b') {
             return -1;

@@ -4,24 +4,20 @@ import io.clusterjar.net.LinkCut;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All that is wrong with one link: its rules, stacked. A healthy link has none. */
+/** The combined fault rules and message filters of one link. A healthy link has no instance. */
 public final class Conditions {
     private final Rule[] rules;
     private final InjectedFault[] makers;
     private final MessageFilter[] filters;
 
-    /**
-     * Conditions.
-     *
-     * @param makers the faults that made the rules, in the same order
-     */
+    /** Creates the conditions; {@code faults} holds the source of each rule, in the same order. */
     Conditions(List<Rule> rules, List<InjectedFault> makers, List<MessageFilter> filters) {
         this.rules = rules.toArray(new Rule[0]);
         this.makers = makers.toArray(new InjectedFault[0]);
         this.filters = filters.toArray(new MessageFilter[0]);
     }
 
-    /** The worst cut in force at {@code nowNs}, or null. */
+    /** Returns the most severe cut at {@code nowNs}, or null. */
     public @Nullable LinkCut cut(long nowNs) {
         LinkCut worst = null;
         for (Rule rule : rules) {
@@ -33,7 +29,7 @@ public final class Conditions {
         return worst;
     }
 
-    /** The fault that makes the worst cut in force at {@code nowNs}, or null. */
+    /** Returns the fault that causes the most severe cut at {@code nowNs}, or null. */
     @Nullable
     InjectedFault cutBy(long nowNs) {
         LinkCut worst = cut(nowNs);
@@ -45,12 +41,12 @@ public final class Conditions {
         return null;
     }
 
-    /** Whether the link is cut and does not mend by itself. */
+    /** Returns true if the link is cut until a fault is healed. */
     public boolean isCutForGood(long nowNs) {
         return cut(nowNs) != null && cutEndsNs(nowNs) == Rule.NEVER;
     }
 
-    /** When the present cut may end by itself, or {@link Rule#NEVER}. */
+    /** Returns the time at which the current cut may expire, or {@link Rule#NEVER}. */
     long cutEndsNs(long nowNs) {
         long endNs = nowNs;
         for (Rule rule : rules) {
@@ -61,7 +57,7 @@ public final class Conditions {
         return endNs;
     }
 
-    /** What each fault adds to the way of a segment that enters now; {@link #delayNs} sums it up. */
+    /** Returns the delay that each rule adds to a segment sent now. */
     long[] delaysNs(int lengthBytes, long nowNs) {
         long[] delaysNs = new long[rules.length];
         for (int i = 0; i < rules.length; i++) {
@@ -70,7 +66,7 @@ public final class Conditions {
         return delaysNs;
     }
 
-    /** The sum of {@code delaysNs}, which were met under {@code former} conditions, but for faults that are healed. */
+    /** Sums delays computed under the {@code former} conditions, omitting faults that have since been healed. */
     long delayNs(Conditions former, long[] delaysNs) {
         long delayNs = 0;
         for (int i = 0; i < delaysNs.length; i++) {

@@ -1,9 +1,6 @@
 package io.clusterjar.net.virtual;
 
-/**
- * A fault whose work is done by somebody who knows what the network does not, such as what a request asks for. The
- * network lists it, heals it and tells of it as of its own.
- */
+/** A fault that another component applies, such as a request fault. The network only lists, heals and reports it. */
 public final class DelegatedFault extends KeptFault {
     private final VirtualNetwork network;
     private final Runnable end;
@@ -15,9 +12,9 @@ public final class DelegatedFault extends KeptFault {
     }
 
     /**
-     * Tells that it has concerned something on its way. On any lane.
+     * Reports that the fault affected traffic. May be called on any loop.
      *
-     * @param what in words, the plane first
+     * @param what a description that starts with the plane
      */
     public void met(LinkId link, String what) {
         network.met(this, link, what);

@@ -7,17 +7,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Who listens where inside one world. Any thread may look; doors open and close on their party's lane. */
+/** The listeners of one runtime, by address. Any thread may look one up; each opens and closes on its owner's loop. */
 public final class Directory {
     private static final List<String> EVERYWHERE = List.of("0.0.0.0", "::");
 
     private final Map<Address, Door> doors = new ConcurrentHashMap<>();
 
-    /**
-     * Opens a door.
-     *
-     * @return null when the address is taken
-     */
+    /** Registers a listener, or returns null if the address is in use. */
     public synchronized @Nullable Door open(Address at, Party party, Net.StreamAcceptor acceptor) {
         Door door = new Door(canonical(at), party, acceptor);
         Door before = doors.get(door.address);
@@ -31,24 +27,23 @@ public final class Directory {
         return door;
     }
 
-    /** Lets {@code alias} lead to the same door, as a client view's port does. */
+    /** Registers another address for a listener, such as the port of a client view. */
     public void alias(Address alias, Door door) {
         doors.put(canonical(alias), door);
     }
 
-    /** Forgets an alias. */
     public void forget(Address alias) {
         doors.remove(canonical(alias));
     }
 
-    /** The door at an address, open or closed, or null when none was ever there. */
+    /** Returns the open or closed listener at an address, or null if there has never been one. */
     public @Nullable Door find(Address at) {
         Door door = doors.get(canonical(at));
         if (door != null && door.isOpen()
                 || !at.host().startsWith("127.") && !at.host().equals("::1")) {
             return door;
         }
-        // Who listens at all addresses is found at the loopback's; at others there may be other machines.
+        // A wildcard listener matches loopback addresses only; other addresses may belong to other machines.
         for (String all : EVERYWHERE) {
             Door wide = doors.get(new Address(all, at.port()));
             if (wide != null && wide.isOpen()) {
@@ -58,7 +53,7 @@ public final class Directory {
         return door;
     }
 
-    /** A door that never opens, for an address where nobody ever listened. */
+    /** Returns a closed listener for an unknown address, so that connecting is refused. */
     public static Door nowhere(Address at, Party outside) {
         Door door = new Door(at, outside, stream -> {
             throw new IllegalStateException("No node is listening on " + at);
@@ -67,7 +62,6 @@ public final class Directory {
         return door;
     }
 
-    /** Whether an open door is there. */
     public boolean isTaken(Address at) {
         Door door = find(at);
         return door != null && door.isOpen();
@@ -77,10 +71,7 @@ public final class Directory {
         return at.isEverywhere() ? at : at.nearby();
     }
 
-    /**
-     * A door: open until it is closed or its party dies, and remembered afterwards, so that connecting there is
-     * refused.
-     */
+    /** A registered listener. It stays registered after it closes, so that connections to its address are refused. */
     public static final class Door {
         private final Address address;
         private final Party party;
@@ -94,7 +85,7 @@ public final class Directory {
             this.acceptor = acceptor;
         }
 
-        /** Accepts no more, and leads nobody to what was behind it: it may be remembered for long. */
+        /** Stops accepting and drops the acceptor, so that a closed entry does not retain its node. */
         public void close() {
             open = false;
             acceptor = stream -> {
@@ -102,12 +93,11 @@ public final class Directory {
             };
         }
 
-        /** Whether streams are accepted. */
         public boolean isOpen() {
             return open;
         }
 
-        /** The open door that is there by now, or null. */
+        /** Returns the open listener that has since taken this address, or null. */
         @Nullable
         Door successor() {
             Door last = this;
@@ -117,7 +107,6 @@ public final class Directory {
             return last.isOpen() ? last : null;
         }
 
-        /** Who listens. */
         public Party party() {
             return party;
         }

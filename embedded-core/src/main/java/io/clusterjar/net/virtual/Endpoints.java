@@ -7,8 +7,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of endpoints, by name: some, or all but some. A client view belongs to a set when it is named, or when the node
- * it stands with is.
+ * A set of endpoint names, or its complement. A client view is also a member if the node that it is colocated with is.
  */
 public final class Endpoints {
     private final Set<String> names;
@@ -19,32 +18,29 @@ public final class Endpoints {
         this.complement = complement;
     }
 
-    /** These. */
     public static Endpoints of(String... names) {
         return new Endpoints(Set.of(names), false);
     }
 
-    /** These. */
     public static Endpoints of(Collection<String> names) {
         return new Endpoints(names, false);
     }
 
-    /** All but these, also those that come later. */
+    /** Returns all endpoints except these, including endpoints added later. */
     public static Endpoints allBut(Collection<String> names) {
         return new Endpoints(names, true);
     }
 
-    /** All, also those that come later. */
+    /** Returns all endpoints, including those added later. */
     public static Endpoints all() {
         return new Endpoints(Set.of(), true);
     }
 
-    /** Those that are in it; those that are not when {@link #isAllBut}. In alphabetical order. */
+    /** Returns the sorted names, which are the excluded ones if {@link #isAllBut} is true. */
     public List<String> names() {
         return List.copyOf(names);
     }
 
-    /** Whether it is all but {@link #names()}. */
     public boolean isAllBut() {
         return complement;
     }

@@ -1,15 +1,11 @@
 package io.clusterjar.net.virtual;
 
-/**
- * A fault in force. Closing it heals just this one, at once on every link; closing it twice is fine. Any thread may.
- */
+/** An injected fault. Closing it heals only this fault, on all links at once. Closing is idempotent and thread-safe. */
 public interface InjectedFault extends AutoCloseable {
     @Override
     void close();
 
-    /** Whether it is still in force. */
     boolean isActive();
 
-    /** What it is, in words. */
     String description();
 }

@@ -1,14 +1,13 @@
 package io.clusterjar.net.virtual;
 
 /**
- * How an idle side asks whether the other is still there.
+ * TCP keepalive settings.
  *
- * @param idleNs silence before it asks for the first time
- * @param intervalNs how long it waits between two questions
- * @param probes questions without an answer after which the connection has timed out
+ * @param idleNs idle time before the first probe
+ * @param intervalNs time between probes
+ * @param probes unanswered probes after which the connection times out
  */
 public record KeepAlive(long idleNs, long intervalNs, int probes) {
-    /** How long it takes from the silence to the end. */
     long patienceNs() {
         return idleNs + intervalNs * probes;
     }

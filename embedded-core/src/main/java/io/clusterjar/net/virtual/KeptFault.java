@@ -1,6 +1,6 @@
 package io.clusterjar.net.virtual;
 
-/** What all faults have in common that the network keeps until they are closed. */
+/** The base class of faults that stay registered with the network until they are closed. */
 abstract class KeptFault implements InjectedFault {
     private final Links links;
     private final String description;
@@ -11,7 +11,6 @@ abstract class KeptFault implements InjectedFault {
         this.description = description;
     }
 
-    /** Where it is in force. */
     final Links links() {
         return links;
     }
@@ -26,12 +25,12 @@ abstract class KeptFault implements InjectedFault {
         return description;
     }
 
-    /** It is over. */
+    /** Called when the fault is healed. */
     void ended() {
         active = false;
     }
 
-    /** It is over, and there is nothing left that it could be over for. */
+    /** Deactivates the fault without healing anything, because the network is shutting down. */
     void abandon() {
         active = false;
     }

@@ -1,34 +1,33 @@
 package io.clusterjar.net.virtual;
 
-/** One event loop as the network sees it: a single thread of callbacks with a clock and timers. */
+/**
+ * The network's view of an event loop: a single thread with a clock, timers and a buffer pool. Methods are called on
+ * that loop.
+ */
 public interface Lane {
-    /** Base time in nanoseconds, as of the current turn. */
+    /** Returns the base time of the current iteration. */
     long nowNs();
 
-    /** Runs {@code task} on this lane at base time {@code atNs}; only called on this lane. */
+    /** Runs {@code task} on this loop at base time {@code atNs}. */
     Deadline schedule(long atNs, Runnable task);
 
-    /**
-     * Runs {@code task} on {@code receiver}'s lane at its next turn, after all that was handed over before; called on
-     * this lane.
-     */
+    /** Runs {@code task} in the next iteration of {@code receiver}, after all tasks submitted earlier. */
     void hand(Lane receiver, Runnable task);
 
-    /** A buffer of at least {@code minimumBytes}; only called on this lane. */
+    /** Returns a buffer of at least {@code minimumBytes}. */
     byte[] buffer(int minimumBytes);
 
-    /** Takes a buffer back that nobody refers to any more; only called on this lane. */
+    /** Returns an unreferenced buffer to the pool. */
     void recycle(byte[] buffer);
 
-    /** There was no memory in the midst of something: waits a while for some, see {@code Memory.await()}. */
+    /** Waits briefly for free heap after an allocation has failed in the middle of an operation. */
     default void awaitMemory() {}
 
-    /** Says what arrived at some party, for lanes that prove that two runs were the same. */
+    /** Adds delivered bytes to the trace hash, which is used to verify determinism. */
     default void trace(byte[] bytes, int lengthBytes) {}
 
-    /** A task scheduled on a lane. */
+    /** A handle to a scheduled task. */
     interface Deadline {
-        /** Forgets the task. */
         void cancel();
     }
 }

@@ -3,11 +3,10 @@ package io.clusterjar.net.virtual;
 import io.clusterjar.net.StreamPlane;
 
 /**
- * One direction between two endpoints on one plane: what rules are made for.
+ * One direction between two endpoints on one plane. Fault rules are created per link.
  *
- * @param from the endpoint that sends
- * @param to the endpoint that receives
- * @param plane what the streams carry
+ * @param from the sending endpoint
+ * @param to the receiving endpoint
  */
 public record LinkId(String from, String to, StreamPlane plane) {
     @Override

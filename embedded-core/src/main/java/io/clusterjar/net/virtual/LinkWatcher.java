@@ -2,16 +2,15 @@ package io.clusterjar.net.virtual;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something on a link that has to know at once when the link's conditions change. */
+/** An object that is notified as soon as the conditions of its link change. */
 public abstract class LinkWatcher {
     static final int NOWHERE = -1;
 
-    /** Where the network has it in its list; changed under the list's lock. */
+    /** Index in the network's watcher list. Guarded by that list. */
     int place = NOWHERE;
 
-    /** The link. */
     public abstract LinkId link();
 
-    /** The conditions changed, null when the link is whole; called while every lane stands still. */
+    /** Called at a safepoint with the new conditions, or null if the link is healthy. */
     public abstract void refresh(@Nullable Conditions conditions);
 }

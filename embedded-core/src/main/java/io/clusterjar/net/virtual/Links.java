@@ -7,15 +7,13 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Which links a fault is about, also those that come into being later.
+ * The links that a fault applies to, including links created later.
  *
- * @param from endpoints that send
- * @param to endpoints that receive
- * @param planes planes concerned
- * @param bothWays whether the links back are meant as well
+ * @param from the sending endpoints
+ * @param to the receiving endpoints
+ * @param bothWays true to include the reverse direction
  */
 public record Links(Endpoints from, Endpoints to, Set<StreamPlane> planes, boolean bothWays) {
-    /** Takes a copy of the planes. */
     public Links {
         if (planes.isEmpty()) {
             throw new IllegalArgumentException("planes=[] must contain at least one plane");
@@ -23,27 +21,25 @@ public record Links(Endpoints from, Endpoints to, Set<StreamPlane> planes, boole
         planes = Collections.unmodifiableSet(EnumSet.copyOf(planes));
     }
 
-    /** All planes, both ways. */
+    /** Selects all planes in both directions. */
     public static Links between(Endpoints a, Endpoints b) {
         return new Links(a, b, EnumSet.allOf(StreamPlane.class), true);
     }
 
-    /** All planes, both ways, between two endpoints. */
+    /** Selects all planes in both directions. */
     public static Links between(String a, String b) {
         return between(Endpoints.of(a), Endpoints.of(b));
     }
 
-    /** Every link there is. */
     public static Links all() {
         return between(Endpoints.all(), Endpoints.all());
     }
 
-    /** The same, but only in the direction {@code from} to {@code to}. */
+    /** Restricts the selection to the direction from {@code from} to {@code to}. */
     public Links oneWay() {
         return new Links(from, to, planes, false);
     }
 
-    /** The same, but only on these planes. */
     public Links on(StreamPlane... only) {
         return new Links(from, to, EnumSet.copyOf(Arrays.asList(only)), bothWays);
     }

@@ -7,17 +7,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * A fault on single bus packets: those that match are held, dropped or doubled, all others pass them by. Whole packets
- * only, since that is the only reordering that a bus may see.
+ * A fault that holds, drops or duplicates matching cluster bus packets. Other packets overtake held ones. It acts on
+ * complete packets only, so the stream stays parseable.
  */
 public final class MessageFilter extends KeptFault {
-    /** What happens to packets that match. */
+    /** The action for matching packets. */
     public enum Action {
-        /** Kept until released. */
         HOLD,
-        /** Lost for good. */
         DROP,
-        /** Delivered twice. */
         DUPLICATE
     }
 
@@ -26,7 +23,7 @@ public final class MessageFilter extends KeptFault {
     private final Action action;
     private final Queue<Segment> held = new ConcurrentLinkedQueue<>();
     private final AtomicLong matched = new AtomicLong();
-    /** The how manieth filter of its network it is; 0 before it is in force. */
+    /** Position in the network's filter order, or 0 before activation. */
     private int number;
 
     MessageFilter(
@@ -37,43 +34,41 @@ public final class MessageFilter extends KeptFault {
         this.action = action;
     }
 
-    /** It is in force from now on. At a safepoint. */
+    /** Activates the filter. Called at a safepoint. */
     void begin(int itsNumber) {
         number = itsNumber;
     }
 
-    /** Whether packets meet {@code other} before they meet this. */
+    /** Returns true if packets pass {@code other} before this filter. */
     boolean isBehind(MessageFilter other) {
         return number > other.number;
     }
 
-    /** How many packets matched so far. */
     public long matched() {
         return matched.get();
     }
 
-    /** How many packets are held now. */
     public int held() {
         return held.size();
     }
 
-    /** Delivers what is held and goes on holding what comes. */
+    /** Delivers the held packets. The filter stays active. */
     public void release() {
         network.atSafepoint(this::releaseHeld);
     }
 
-    /** Loses what is held and goes on holding what comes. */
+    /** Discards the held packets. The filter stays active. */
     public void drop() {
         network.atSafepoint(this::loseHeld);
     }
 
-    /** Releases what is held and filters no more. */
+    /** Delivers the held packets and removes the filter. */
     @Override
     public void close() {
         network.remove(this);
     }
 
-    /** What it holds is lost. */
+    /** Discards the held packets. */
     @Override
     void abandon() {
         super.abandon();
@@ -86,7 +81,6 @@ public final class MessageFilter extends KeptFault {
         }
     }
 
-    /** Whether it goes on later with what does not go on now. */
     boolean keeps() {
         return action == Action.HOLD;
     }
@@ -105,7 +99,7 @@ public final class MessageFilter extends KeptFault {
         }
     }
 
-    /** How many times {@code segment}, one whole packet, goes on now: 0, 1 or 2. */
+    /** Applies the filter to one complete packet and returns the number of copies to forward now: 0, 1 or 2. */
     int copies(Segment segment) {
         if (!predicate.test(new BusMessage(segment.pipe.link(), segment.bytes))) {
             return 1;

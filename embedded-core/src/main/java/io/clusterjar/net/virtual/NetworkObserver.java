@@ -1,37 +1,34 @@
 package io.clusterjar.net.virtual;
 
 /**
- * Hears what becomes of the network and of what travels on it. On a healthy link only bus packets are told; client and
- * replication streams cost nothing until a fault concerns them. Called on any lane, so it must be quick and safe for
- * several threads.
+ * Receives fault and traffic events. On healthy links only cluster bus packets are reported, so client and replication
+ * traffic has no overhead. Called on any loop: implementations must be fast and thread-safe.
  */
 public interface NetworkObserver {
-    /** A fault is in force from now on. */
     void onFault(InjectedFault fault, Links links);
 
-    /** A fault is over. */
     void onFaultEnded(InjectedFault fault);
 
     /**
-     * Bus packets came through: one or several whole ones.
+     * Called when one or more complete bus packets are delivered.
      *
-     * @param bytes not to be kept nor changed
-     * @param enteredNs base time at which they were sent
+     * @param bytes must not be retained or modified
+     * @param enteredNs base time at which the packets were sent
      */
     void onPackets(LinkId link, byte[] bytes, int lengthBytes, long enteredNs);
 
     /**
-     * A fault stopped bytes, or the opening or the end of a stream, for now or for good.
+     * Called when a fault holds or drops a segment.
      *
-     * @param bytes not to be kept nor changed
-     * @param lengthBytes 0 for an opening or an end
+     * @param bytes must not be retained or modified
+     * @param lengthBytes 0 for a segment that opens or closes a stream
      */
     void onStopped(InjectedFault by, LinkId link, byte[] bytes, int lengthBytes);
 
     /**
-     * A fault that others carry out has concerned something.
+     * Called when a {@link DelegatedFault} affects traffic.
      *
-     * @param what in words, the plane first
+     * @param what a description that starts with the plane
      */
     void onMet(InjectedFault by, LinkId link, String what);
 }

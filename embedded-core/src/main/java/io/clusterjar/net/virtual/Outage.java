@@ -4,8 +4,8 @@ import io.clusterjar.net.LinkCut;
 import java.util.Set;
 
 /**
- * A machine without power: what is sent to it disappears. It lasts until somebody switches the machine on; healing does
- * not.
+ * A power outage, which black-holes all traffic to one endpoint. It ends when the machine is powered on, not on
+ * healing.
  */
 final class Outage implements InjectedFault {
     final String endpoint;

@@ -1,48 +1,38 @@
 package io.clusterjar.net.virtual;
 
-/**
- * Whoever holds one side of a stream: a hosted node, as the network sees it. Used on its lane only, but for the
- * endpoint's name.
- */
+/** The network's view of a node that owns streams. Confined to its loop, except for the endpoint name. */
 public interface Party {
-    /** The name that faults know it by. */
+    /** Returns the name that faults use for this owner. */
     String endpoint();
 
-    /** The lane that all its callbacks run on. */
     Lane lane();
 
-    /** Runs an event of this party now; kept for later while it is paused, forgotten when it is dead. */
+    /** Runs an event now. The event is queued if the owner is paused, and dropped if it is dead. */
     void deliver(Runnable event);
 
-    /** Flushes {@code sender} at the end of the current turn. */
+    /** Flushes {@code sender} at the end of the current iteration. */
     void flushLater(Flushable sender);
 
-    /** Remembers a stream, to reset it when the party dies. */
+    /** Registers a stream, so that it is closed when the owner dies. */
     void adopt(Flushable stream);
 
-    /** Forgets a stream that ended. */
     void release(Flushable stream);
 
-    /** Something with bytes to send at the end of a turn. */
+    /** A stream as seen by its owner. */
     interface Flushable {
-        /** Sends what was written in this turn. */
+        /** Sends the data written in this iteration. */
         void flush();
 
-        /**
-         * The party was killed; this side hears nothing. Its kernel says so to the other side: the end of the stream,
-         * or a reset where bytes had come that it never read.
-         */
+        /** Called when the owner is killed. The peer sees end of stream, or a reset if received data was unread. */
         void abandon();
 
-        /** The party's machine lost its power: neither side hears anything. */
+        /** Called when the owner's machine loses power. Neither end is notified. */
         void vanish();
 
-        /** The party stands still from now on, or goes on: what is not its own follows it. */
+        /** Called when the owner is suspended or resumed, so that a real socket can stop or restart its I/O. */
         default void serve() {}
 
-        /**
-         * The party's world ends: nothing may be left in the kernel of the real machine. Whether there was something.
-         */
+        /** Releases the real socket when the runtime closes. Returns false if the stream has none. */
         default boolean clearAway() {
             return false;
         }

@@ -3,14 +3,14 @@ package io.clusterjar.net.virtual;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long one side of a stream goes on believing in the other while nothing comes back. It runs only while a black
- * hole lies between them, so that a healthy stream has none. Used on the side's lane, or at a safepoint.
+ * The retransmission and keepalive timeouts of one end of a stream. The timers run only while the link is black-holed.
+ * Used on that end's loop or at a safepoint.
  */
 public final class Patience {
     private final Lane lane;
     private final TcpTimes times;
     private final Runnable whenLost;
-    /** When the oldest bytes that nobody acknowledged were sent. */
+    /** Send time of the oldest unacknowledged data. */
     private long sentNs = TcpTimes.NEVER;
 
     private long endNs = TcpTimes.NEVER;
@@ -18,11 +18,6 @@ public final class Patience {
     private Lane.@Nullable Deadline retransmissions;
     private Lane.@Nullable Deadline probes;
 
-    /**
-     * Patience.
-     *
-     * @param whenLost runs on the lane when there is none left
-     */
     public Patience(Lane lane, TcpTimes times, Runnable whenLost) {
         this.lane = lane;
         this.times = times;
@@ -30,9 +25,9 @@ public final class Patience {
     }
 
     /**
-     * What was sent at {@code atNs} has disappeared.
+     * Starts the retransmission timeout for data that was sent at {@code atNs} and lost.
      *
-     * @param closed whether the process has closed the stream, so that the kernel alone goes on trying
+     * @param closed true if the process has closed the stream, which selects the shorter orphan timeout
      */
     public void unheard(long atNs, boolean closed) {
         orphaned = closed;
@@ -46,14 +41,14 @@ public final class Patience {
         }
     }
 
-    /** Nothing is sent, but the other side is asked now and then, if it is not already. */
+    /** Starts the keepalive timeout, unless it is already running. */
     public void ask(KeepAlive keepAlive) {
         if (probes == null) {
             probes = lane.schedule(lane.nowNs() + keepAlive.patienceNs(), this::unanswered);
         }
     }
 
-    /** TCP asks nothing while it waits for an acknowledgement. */
+    /** Times out unless data is unacknowledged, in which case TCP sends no keepalive probes. */
     private void unanswered() {
         probes = null;
         if (retransmissions == null) {
@@ -66,7 +61,7 @@ public final class Patience {
         whenLost.run();
     }
 
-    /** The link is whole again: answers come, unless the last attempt has been made already. */
+    /** Cancels the timers when the link heals, unless the last retransmission has already been sent. */
     void healed() {
         stopAsking();
         if (retransmissions != null && times.nextNs(sentNs, lane.nowNs(), orphaned) < endNs) {
@@ -75,7 +70,6 @@ public final class Patience {
         }
     }
 
-    /** It waits for nothing any more. */
     public void stop() {
         stopAsking();
         stopSending();

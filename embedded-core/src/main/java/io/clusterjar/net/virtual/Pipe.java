@@ -11,16 +11,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of one stream, owned by the receiver's lane. On a healthy link it costs a null check; on a faulty one
- * it keeps what is on its way, in order, until it is due and the link is not cut.
+ * One direction of one stream, owned by the receiver's loop. On a healthy link it costs a null check. On a faulty link
+ * it queues segments in order until they are due and the link is not cut.
  */
 public final class Pipe extends LinkWatcher {
-    /**
-     * Cluster time after which TCP sends lost bytes again for the first time: how late they are after a single loss.
-     */
+    /** TCP's initial retransmission timeout in cluster time, and thus the delay after a single loss. */
     public static final long RETRANSMISSION_MS = 200;
 
-    /** Bytes that may be on their way without counting as queued by the sender: what two kernels would hold. */
+    /** Bytes in flight that the sender does not count as queued. Models the kernel buffers of both ends. */
     public static final long WINDOW_BYTES = 128 * 1024;
 
     static final long RETRANSMISSION_NS = RETRANSMISSION_MS * 1_000_000;
@@ -33,35 +31,34 @@ public final class Pipe extends LinkWatcher {
     private final Sink sink;
     private final TcpTimes times;
     private final @Nullable NetworkObserver observer;
-    /** Whether all that comes through is told: of bus links only. */
+    /** True if delivered traffic is reported to the observer, which applies to bus links only. */
     private final boolean told;
 
-    /** Null until something had to wait: there may be millions of pipes. */
+    /** Allocated on demand, because there may be millions of pipes. */
     private @Nullable Fifo<Segment> waiting;
 
     private @Nullable Conditions conditions;
     private @Nullable LinkCut lastCut;
     private Lane.@Nullable Deadline deadline;
     private long lastDueNs = Long.MIN_VALUE;
-    /** When what a black hole swallowed is sent again; nothing that is queued comes through before. */
+    /** Time of the next retransmission after a black hole. No queued segment is delivered earlier. */
     private long sentAgainNs = Long.MIN_VALUE;
 
     private long queuedBytes;
     private boolean senderVanished;
 
-    /** The receiving end of a pipe; called on its lane. */
+    /** The receiving end of a pipe. Called on the pipe's loop. */
     public interface Sink {
-        /** Something came through. */
         void arrive(Pipe pipe, byte[] bytes, int lengthBytes);
 
-        /** The conditions of the link changed; called while every lane stands still. */
+        /** Called at a safepoint when the link's conditions change. */
         default void linkChanged() {}
 
-        /** A fault reset the stream; called while every lane stands still, or on the lane. */
+        /** Called at a safepoint or on the loop when a fault resets the stream. */
         void resetByFault();
     }
 
-    /** The sink of a stream inside the world, which also hears of openings and ends. */
+    /** The sink of a virtual stream, which also receives control segments. */
     interface SegmentSink extends Sink {
         @Override
         default void arrive(Pipe pipe, byte[] bytes, int lengthBytes) {
@@ -73,19 +70,14 @@ public final class Pipe extends LinkWatcher {
         void handle(Segment segment);
 
         /**
-         * A black hole keeps a segment that entered the pipe at {@code sentNs}: its sender hears nothing of it, as far
-         * as is known.
+         * Called when a black hole blocks a segment sent at {@code sentNs}, so that the sender gets no acknowledgement.
          */
         void heldBack(long sentNs);
 
-        /**
-         * So many bytes are nothing that the sender has to wait for any more: they were handled, or never will be. Below
-         * zero where more will be handled than it has sent.
-         */
+        /** Credits the sender with bytes that were handled or dropped. Negative for bytes added by duplication. */
         void taken(int lengthBytes);
     }
 
-    /** A pipe that feeds {@code sink} on {@code lane}, on a link in these conditions. */
     Pipe(
             LinkId link,
             Lane lane,
@@ -115,17 +107,17 @@ public final class Pipe extends LinkWatcher {
         return times;
     }
 
-    /** Whether bytes may go past it: no fault, nothing on its way. */
+    /** Returns true if data may bypass the pipe, because the link is healthy and nothing is queued. */
     public boolean isClear() {
         return conditions == null && isIdle();
     }
 
-    /** Whether nothing is to be moved over the link until its conditions change. */
+    /** Returns true if the link is cut until its conditions change. */
     public boolean isCut() {
         return conditions != null && conditions.isCutForGood(lane.nowNs());
     }
 
-    /** Whether whatever enters is answered with a reset. */
+    /** Returns true if the link is cut in {@code RESET} mode. */
     public boolean isReset() {
         return conditions != null && conditions.cut(lane.nowNs()) == LinkCut.RESET;
     }
@@ -141,12 +133,11 @@ public final class Pipe extends LinkWatcher {
         return waiting;
     }
 
-    /** Whether there is anything wrong with the link. */
     boolean isFaulty() {
         return conditions != null;
     }
 
-    /** Whether all that enters disappears, until the link's conditions change. */
+    /** Returns true if the link is black-holed until its conditions change. */
     public boolean isSilent() {
         Conditions current = conditions;
         if (current == null) {
@@ -156,12 +147,11 @@ public final class Pipe extends LinkWatcher {
         return current.cut(nowNs) == LinkCut.BLACKHOLE && current.cutEndsNs(nowNs) == Rule.NEVER;
     }
 
-    /** Bytes on their way. */
     public long queuedBytes() {
         return queuedBytes;
     }
 
-    /** Bytes go past it, for it is clear; packets of the cluster bus are told all the same. */
+    /** Reports data that bypasses a clear pipe to the observer, if this is a bus link. */
     public void goPast(byte[] bytes, int offset, int lengthBytes) {
         if (told) {
             byte[] packets = offset == 0 ? bytes : Arrays.copyOfRange(bytes, offset, offset + lengthBytes);
@@ -169,7 +159,7 @@ public final class Pipe extends LinkWatcher {
         }
     }
 
-    /** Sends a copy of bytes down the pipe. */
+    /** Sends a copy of the bytes. */
     public void enter(byte[] bytes, int offset, int lengthBytes) {
         Segment segment;
         try {
@@ -182,7 +172,7 @@ public final class Pipe extends LinkWatcher {
         enter(segment);
     }
 
-    /** Sends the end of the stream down the pipe; the sink sees it as an arrival of length -1. */
+    /** Sends the end of the stream, which reaches the sink with length -1. */
     public void enterEnd() {
         enter(new Segment(this, Segment.Kind.FIN));
     }
@@ -200,7 +190,7 @@ public final class Pipe extends LinkWatcher {
         }
     }
 
-    /** A packet that {@code holder} has held goes on to those filters that it has not met yet. */
+    /** Passes a packet released by {@code holder} to the remaining filters. */
     void goOn(Segment packet, MessageFilter holder) {
         try {
             filter(packet, holder, conditions);
@@ -220,14 +210,14 @@ public final class Pipe extends LinkWatcher {
         }
     }
 
-    /** There is no memory for what is on its way. A stream with a hole would be a lie, so it ends with a reset. */
+    /** Resets the stream, because dropping data would leave a gap in it. */
     private void starved(OutOfMemoryError error) {
         lane.awaitMemory();
         reset();
         Warnings.log(LOG, Level.WARNING, "", link, ": out of memory for data in transit; reset the connection", error);
     }
 
-    /** On a link that has faults, or behind others. */
+    /** Queues a segment on a faulty link or behind earlier segments. */
     private void detain(Segment segment) {
         long nowNs = lane.nowNs();
         if (observer != null && conditions != null) {
@@ -239,7 +229,7 @@ public final class Pipe extends LinkWatcher {
         }
         boolean last = senderVanished || segment.kind == Segment.Kind.RST;
         if (last && conditions != null && conditions.cut(nowNs) == LinkCut.BLACKHOLE) {
-            clear(); // it is said once, and what was swallowed before is sent again by nobody
+            clear(); // a reset is sent only once, and the lost data is never retransmitted
             return;
         }
         segment.enter(nowNs, conditions);
@@ -264,7 +254,7 @@ public final class Pipe extends LinkWatcher {
         }
     }
 
-    /** Lets a packet meet all filters behind {@code last}, in their order; what is left of it enters the pipe. */
+    /** Applies the filters after {@code last} in order, and sends the resulting copies. */
     private void filter(Segment packet, @Nullable MessageFilter last, @Nullable Conditions current) {
         for (MessageFilter filter : current == null ? NO_FILTERS : current.filters()) {
             if (last != null && !filter.isBehind(last)) {
@@ -286,14 +276,13 @@ public final class Pipe extends LinkWatcher {
         enterPastFilters(packet);
     }
 
-    /** A filter has dropped bytes that the sender takes for queued; below zero where it has added some. */
+    /** Credits the sender with bytes that a filter dropped. Negative for bytes that it added. */
     void lost(int lengthBytes) {
         if (lengthBytes != 0 && sink instanceof SegmentSink) {
             ((SegmentSink) sink).taken(lengthBytes);
         }
     }
 
-    /** Its time has come, or the link has changed. */
     private void onTime() {
         try {
             pump();
@@ -302,7 +291,7 @@ public final class Pipe extends LinkWatcher {
         }
     }
 
-    /** Lets through all that is due. */
+    /** Delivers all segments that are due. */
     private void pump() {
         if (deadline != null) {
             deadline.cancel();
@@ -359,10 +348,10 @@ public final class Pipe extends LinkWatcher {
     }
 
     private void tell(byte[] packets, int lengthBytes, long enteredNs) {
-        if (observer != null && BusMessage.lengthAt(packets, 0, lengthBytes) > 0) { // else it is encrypted
+        if (observer != null && BusMessage.lengthAt(packets, 0, lengthBytes) > 0) { // otherwise the data is encrypted
             try {
                 observer.onPackets(link, packets, lengthBytes, enteredNs);
-            } catch (OutOfMemoryError e) { // who only looks on must not end what he looks at
+            } catch (OutOfMemoryError e) { // an observer must not break the stream
                 Warnings.log(LOG, Level.WARNING, "", link, ": out of memory; traffic was not recorded", e);
             }
         }
@@ -375,8 +364,8 @@ public final class Pipe extends LinkWatcher {
     }
 
     /**
-     * The sender knows nothing of the healing: it sends again when its next attempt is due. A real socket is another
-     * kernel's, whose attempts are not known here.
+     * Delays the queue until the next retransmission, because the sender is unaware that the link has healed. A real
+     * socket's schedule is unknown, so it gets one retransmission timeout.
      */
     private void stall(long nowNs) {
         sentAgainNs = sink instanceof SegmentSink ? nextAttemptNs(queue().get(0), nowNs) : nowNs + RETRANSMISSION_NS;
@@ -409,7 +398,7 @@ public final class Pipe extends LinkWatcher {
         ((SegmentSink) sink).handle(segment);
     }
 
-    /** Forgets all that is on its way. */
+    /** Discards all queued segments. */
     public void clear() {
         if (waiting != null) {
             waiting.clear();
@@ -424,7 +413,7 @@ public final class Pipe extends LinkWatcher {
         }
     }
 
-    /** The sender resets the stream: nobody sends again what was swallowed, also when the link has healed. */
+    /** Discards black-holed data when the sender resets the stream. It is not retransmitted, even after healing. */
     void senderResets() {
         if (lastCut == LinkCut.BLACKHOLE || sentAgainNs > lane.nowNs()) {
             clear();
@@ -432,7 +421,7 @@ public final class Pipe extends LinkWatcher {
     }
 
     /**
-     * The sender's machine is gone: what is on the wire arrives, but what was swallowed is sent again by nobody. At a
+     * Discards black-holed data when the sender loses power. Data that is only delayed still arrives. Called at a
      * safepoint.
      */
     void senderVanished() {
@@ -443,7 +432,7 @@ public final class Pipe extends LinkWatcher {
         }
     }
 
-    /** The last bytes had not left the sender's process, and go with it. */
+    /** Discards the last bytes, which had not left the sender's process when it died. */
     void forgetLast(long lengthBytes) {
         long excess = Math.min(lengthBytes, queuedBytes);
         queuedBytes -= excess;
@@ -456,7 +445,6 @@ public final class Pipe extends LinkWatcher {
         }
     }
 
-    /** A fault resets the stream, once. */
     void reset() {
         clear();
         sink.resetByFault();
@@ -473,7 +461,7 @@ public final class Pipe extends LinkWatcher {
         }
         if (!isIdle()) {
             long dueNs = Math.max(nowNs, sentAgainNs);
-            for (int i = 0; i < queue().size(); i++) { // what a healed fault delayed comes sooner
+            for (int i = 0; i < queue().size(); i++) { // drop the delays of healed faults
                 Segment segment = queue().get(i);
                 dueNs = Math.min(segment.dueNs, Math.max(dueNs, segment.dueAloneNs(changed)));
                 segment.dueNs = dueNs;
@@ -485,7 +473,7 @@ public final class Pipe extends LinkWatcher {
             if (deadline != null) {
                 deadline.cancel();
             }
-            // Delivered from the lane's next turn on, never from inside the change.
+            // Deliver in the next iteration, never during the change itself.
             deadline = lane.schedule(nowNs, this::onTime);
         }
         sink.linkChanged();

@@ -5,42 +5,40 @@ import io.clusterjar.time.RandomSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a fault does on one link. A lambda is a rule that delays; built-in ones come from {@link Rules}. An instance
- * belongs to one link. Delays are asked on the receiver's lane, so that they may keep state; cuts on the sender's as
- * well, so that they may not.
+ * The effect of a fault on one link. A lambda defines a delay; {@link Rules} has the built-in rules. Each instance
+ * belongs to one link. Delays are computed on the receiver's loop and may keep state. Cuts are also queried on the
+ * sender's loop and must be stateless.
  */
 @FunctionalInterface
 public interface Rule {
-    /** A moment that never comes. */
     long NEVER = Long.MAX_VALUE;
 
     /**
-     * The delay in nanoseconds that this rule adds to a segment which enters the link; delays of stacked rules add up,
-     * and segments never overtake each other.
+     * Returns the delay for a segment sent now. The delays of all rules add up, and segments are never reordered.
      *
-     * @param lengthBytes length of the bytes; 0 for opening and closing
+     * @param lengthBytes 0 for a segment that opens or closes a stream
      * @param nowNs base time
      */
     long delayNs(int lengthBytes, long nowNs);
 
-    /** How the link is cut at {@code nowNs}, or null when it is not. */
+    /** Returns the cut at {@code nowNs}, or null if there is none. */
     default @Nullable LinkCut cut(long nowNs) {
         return null;
     }
 
-    /** The base time at which a cut at {@code nowNs} ends by itself, or {@link #NEVER}. */
+    /** Returns the base time at which the current cut expires, or {@link #NEVER}. */
     default long cutEndsNs(long nowNs) {
         return NEVER;
     }
 
-    /** Makes the rule of one link. */
+    /** Creates the rule for each link. */
     @FunctionalInterface
     interface Factory {
         /**
-         * The rule for {@code link}.
+         * Returns the rule for {@code link}.
          *
-         * @param random chance of this fault on this link alone
-         * @param nowNs base time at which the rule begins
+         * @param random a source that is private to this fault and link
+         * @param nowNs base time at which the rule starts
          */
         Rule forLink(LinkId link, RandomSource random, long nowNs);
     }

@@ -6,15 +6,14 @@ import io.clusterjar.time.TimeLimits;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The rules that come with the house. */
+/** The built-in link rules. */
 public final class Rules {
     private static final double NANOS_PER_SECOND = 1e9;
-    /** After this many losses in a row a segment comes through: TCP would not give up so early, tests should end. */
+    /** Bounds the stall, so that tests finish. Real TCP has no such limit. */
     private static final int MAX_LOSSES_IN_A_ROW = 6;
 
     private Rules() {}
 
-    /** Nothing passes. */
     public static Rule.Factory cut(LinkCut mode) {
         return (link, random, nowNs) -> new Cut(mode);
     }
@@ -23,7 +22,7 @@ public final class Rules {
         return new Cut(mode);
     }
 
-    /** Everything takes {@code latency} longer, and a uniform chance of up to {@code jitter} more. */
+    /** Adds {@code latency} plus a uniformly distributed delay of up to {@code jitter}. */
     public static Rule.Factory latency(Duration latency, Duration jitter) {
         long fixedNs = TimeLimits.check("latency", latency).toNanos();
         long jitterNs = TimeLimits.check("jitter", jitter).toNanos();
@@ -32,8 +31,8 @@ public final class Rules {
     }
 
     /**
-     * Each segment is lost with {@code probability}: as TCP sends it again, it and all that follows stall for one
-     * retransmission, doubled for each further loss.
+     * Loses each segment with {@code probability}. A loss stalls the stream for one retransmission timeout, which
+     * doubles with each consecutive loss.
      */
     public static Rule.Factory loss(double probability) {
         if (!(probability >= 0 && probability <= 1)) {
@@ -42,7 +41,7 @@ public final class Rules {
         return (link, random, nowNs) -> (lengthBytes, now) -> stallNs(probability, random);
     }
 
-    /** At most {@code bytesPerSecond} pass, all streams of the link together. */
+    /** Limits the total throughput of all streams on the link. */
     public static Rule.Factory bandwidth(long bytesPerSecond) {
         if (bytesPerSecond <= 0) {
             throw new IllegalArgumentException("bytesPerSecond=" + bytesPerSecond + " must be positive");
@@ -50,7 +49,7 @@ public final class Rules {
         return (link, random, nowNs) -> new Bandwidth(bytesPerSecond);
     }
 
-    /** Works for {@code up}, is a black hole for {@code down}, and so on; begins up. */
+    /** Alternates between healthy for {@code up} and black-holed for {@code down}, starting healthy. */
     public static Rule.Factory flaky(Duration up, Duration down) {
         long upNs = TimeLimits.check("up", up).toNanos();
         long downNs = TimeLimits.check("down", down).toNanos();

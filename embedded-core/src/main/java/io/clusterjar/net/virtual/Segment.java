@@ -4,11 +4,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What travels on a {@link Pipe}, in order: bytes, or the opening or the end of a stream. It is its own task: run once
- * it enters the pipe on the receiver's lane, run again it is handled by the receiver.
+ * A data or control segment on a {@link Pipe}. It is its own task: the first run enters the pipe on the receiver's
+ * loop, and the second passes it to the receiver's handler.
  */
 final class Segment implements Runnable {
-    /** What it says. */
     enum Kind {
         SYN,
         OPENED,
@@ -26,10 +25,9 @@ final class Segment implements Runnable {
     final byte[] bytes;
     final int lengthBytes;
     long dueNs;
-    /** When it entered the pipe, while it waits there. */
     long enteredNs;
 
-    /** What was wrong with the link when it entered, and by how much each fault delays it. */
+    /** The link's conditions at send time. {@code delaysNs} holds the delay of each of their rules. */
     private @Nullable Conditions met;
 
     private long[] delaysNs = NO_DELAYS;
@@ -55,14 +53,14 @@ final class Segment implements Runnable {
         }
     }
 
-    /** It begins to wait in the pipe. */
+    /** Records the send time and the delays when the segment is queued. */
     void enter(long nowNs, @Nullable Conditions conditions) {
         enteredNs = nowNs;
         met = conditions;
         delaysNs = conditions == null ? delaysNs : conditions.delaysNs(lengthBytes, nowNs);
     }
 
-    /** When it would be due if it were alone, with those of its delays whose faults are still in force. */
+    /** Returns the due time, ignoring earlier segments and the delays of healed faults. */
     long dueAloneNs(@Nullable Conditions present) {
         return met == null || present == null ? enteredNs : enteredNs + present.delayNs(met, delaysNs);
     }
@@ -80,7 +78,7 @@ final class Segment implements Runnable {
         return shorter;
     }
 
-    /** Whether it opens a stream, or answers what does. */
+    /** Returns true for a handshake segment. */
     boolean opens() {
         return kind == Kind.SYN || kind == Kind.OPENED;
     }

@@ -1,8 +1,8 @@
 package io.clusterjar.net.virtual;
 
 /**
- * What a side wrote in this turn, whose array changes hands when it is sent, and how far the other side is with what
- * was sent before. Used on the writer's lane where nothing else is said.
+ * The data written to a virtual stream in this iteration, and its flow control state. Sending transfers ownership of
+ * the array. Confined to the writer's loop unless noted.
  */
 final class SendBuffer {
     private static final int FIRST_BYTES = 512;
@@ -12,14 +12,14 @@ final class SendBuffer {
     private long sentBytes;
     private boolean drainExpected;
     private volatile boolean drainWanted;
-    /** Bytes that the other side's handler has taken; written on its lane. */
+    /** Bytes consumed by the peer's handler. Written on the peer's loop. */
     private volatile long takenBytes;
 
     boolean isEmpty() {
         return lengthBytes == 0;
     }
 
-    /** Bytes that the two kernels have no room for. */
+    /** Returns the buffered bytes plus those in flight beyond the window. */
     long queuedBytes() {
         return lengthBytes + Math.max(0, sentBytes - takenBytes - Pipe.WINDOW_BYTES);
     }
@@ -46,7 +46,7 @@ final class SendBuffer {
         return size > Integer.MAX_VALUE / 2 - 8 ? Integer.MAX_VALUE - 8 : size * 2;
     }
 
-    /** All of it as one segment; nothing is left. */
+    /** Removes all buffered data as one segment. */
     Segment takeFor(Pipe pipe) {
         Segment segment = new Segment(pipe, Segment.Kind.DATA, bytes, lengthBytes);
         sentBytes += lengthBytes;
@@ -60,8 +60,8 @@ final class SendBuffer {
     }
 
     /**
-     * The other side's handler took bytes; whether the writer wants to know. On the other side's lane, the only writer
-     * of this field.
+     * Records bytes consumed by the peer, and returns true if the writer awaits a drain. Called only on the peer's
+     * loop.
      */
     boolean taken(int count) {
         long taken = takenBytes + count;
@@ -69,7 +69,7 @@ final class SendBuffer {
         return drainWanted;
     }
 
-    /** Whether nothing is queued any more, where something was: says so once. */
+    /** Returns true once each time that a backlog has drained. */
     boolean isDrained() {
         if (!drainExpected || queuedBytes() > 0) {
             return false;
@@ -84,7 +84,6 @@ final class SendBuffer {
         return sentBytes + " bytes sent";
     }
 
-    /** It is not to be sent. */
     void drop() {
         lengthBytes = 0;
     }

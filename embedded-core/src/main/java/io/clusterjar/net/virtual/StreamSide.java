@@ -5,8 +5,7 @@ import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamPlane;
 
 /**
- * One side of a stream as its party has it, whether the other side is in this world or behind a real socket: between
- * whom it is, and that what is written in a turn leaves at its end.
+ * The base class of virtual and socket streams. Holds the addresses, and defers flushing to the end of the iteration.
  */
 public abstract class StreamSide implements Stream, Party.Flushable {
     private final Party owner;
@@ -17,7 +16,6 @@ public abstract class StreamSide implements Stream, Party.Flushable {
     /** Set by the connecting side before it sends the SYN. */
     boolean administrative;
 
-    /** A side of {@code owner}'s. */
     protected StreamSide(Party owner, StreamPlane plane, Address local, Address remote) {
         this.owner = owner;
         this.plane = plane;
@@ -30,7 +28,7 @@ public abstract class StreamSide implements Stream, Party.Flushable {
         return local;
     }
 
-    /** Its address is known only now. */
+    /** Sets the local address once the connection is established. */
     protected final void local(Address found) {
         local = found;
     }
@@ -57,15 +55,15 @@ public abstract class StreamSide implements Stream, Party.Flushable {
         }
     }
 
-    /** Something was written: {@link #flush()} is called when the turn ends. */
+    /** Schedules {@link #flush()} for the end of the iteration. */
     protected final void flushAtEndOfTurn() {
         if (!flushPending) {
-            owner.flushLater(this); // first: it may fail for want of memory
+            owner.flushLater(this); // first, because it may run out of memory
             flushPending = true;
         }
     }
 
-    /** {@link #flush()} begins: what is written from now on needs another. */
+    /** Marks the start of {@link #flush()}, so that later writes schedule another one. */
     protected final void flushBegins() {
         flushPending = false;
     }

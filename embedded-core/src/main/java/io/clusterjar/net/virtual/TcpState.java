@@ -1,38 +1,35 @@
 package io.clusterjar.net.virtual;
 
 /**
- * What one side's kernel holds of a stream. The two sides of a stream change apart from each other: whatever pair of
- * states they are in, half-open ones included, is told by this table.
+ * The kernel's state for one end of a virtual stream. The two ends change independently, so half-open connections are
+ * possible.
  */
 enum TcpState {
-    /** Opened from here, not yet answered. */
+    /** SYN sent, no answer yet. */
     CONNECTING,
-    /** The other side's wish to connect is on its way here. */
+    /** The peer's SYN is in flight. */
     EXPECTED,
-    /** Connected, as far as this side knows. */
+    /** Established, as far as this end knows. */
     OPEN,
-    /** Its process has closed it; the last bytes and the end leave with this turn. */
+    /** Closed by the process. The remaining data and the FIN are sent in this iteration. */
     ENDING,
-    /** Over: the kernel answers with a reset what comes for it. */
+    /** Closed. Incoming segments are answered with a reset. */
     CLOSED,
-    /** Over with its machine's power: nothing is sent any more, not even again. */
+    /** The machine lost power. Nothing is sent or retransmitted. */
     VANISHED;
 
-    /** What happens to a side. */
     enum Event {
-        /** A wish to connect was taken, or answered. */
+        /** A SYN was accepted or answered. */
         OPENED,
-        /** Its process closes it in order. */
+        /** The process closes the stream cleanly. */
         CLOSE,
-        /** The end of the stream has left. */
         END_SENT,
-        /** It is over at once: by a reset, a refusal, a time-out, or the end from the other side. */
+        /** A reset, refusal, timeout or the peer's FIN ends the stream. */
         OVER,
-        /** Its machine loses its power. */
         POWER_LOST
     }
 
-    /** The state after {@code event}; the same where the event comes too late to matter. */
+    /** Returns the state after {@code event}. An event that no longer applies leaves it unchanged. */
     TcpState after(Event event) {
         return switch (event) {
             case OPENED -> isOpening() ? OPEN : this;
@@ -43,27 +40,25 @@ enum TcpState {
         };
     }
 
-    /** Whether it is not connected yet. */
     boolean isOpening() {
         return this == CONNECTING || this == EXPECTED;
     }
 
-    /** Whether its process may write. */
     boolean isWritable() {
         return this == OPEN || this == CONNECTING;
     }
 
-    /** Whether its process has no part in it any more. */
+    /** Returns true if the process no longer uses the stream. */
     boolean isOver() {
         return this == ENDING || this == CLOSED || this == VANISHED;
     }
 
-    /** Whether its kernel knows the stream: what is sent to it is taken, and not answered with a reset. */
+    /** Returns true if the kernel accepts segments for the stream instead of answering with a reset. */
     boolean isKnown() {
         return this == CONNECTING || this == OPEN;
     }
 
-    /** Whether its kernel sends what was not acknowledged once more. */
+    /** Returns true if the kernel retransmits unacknowledged data. */
     boolean sendsAgain() {
         return this == OPEN || this == ENDING || this == CLOSED;
     }

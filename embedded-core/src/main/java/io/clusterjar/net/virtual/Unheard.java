@@ -3,8 +3,8 @@ package io.clusterjar.net.virtual;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one side of a stream does about bytes that nobody acknowledges: it sends them again, ever less often, and gives
- * up in the end. Costs nothing while the way there and back is whole. Used on the side's lane.
+ * Tracks unacknowledged data and keepalive for one end of a virtual stream. Creates no timer while both directions are
+ * healthy. Confined to that end's loop.
  */
 final class Unheard {
     private final VirtualStream side;
@@ -19,7 +19,7 @@ final class Unheard {
         keepAlive = wanted;
     }
 
-    /** What the side sent at {@code sentNs} is not acknowledged. */
+    /** Called when data sent at {@code sentNs} is not acknowledged. */
     void since(long sentNs) {
         VirtualStream other = side.peer;
         TcpState state = side.state;
@@ -46,7 +46,7 @@ final class Unheard {
         return patience;
     }
 
-    /** The conditions of the way there or back have changed. */
+    /** Called when the conditions of either direction change. */
     void look(VirtualStream other) {
         if (!isSilent(other)) {
             if (patience != null) {

@@ -15,9 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The faults of one world, and what they mean for each link. Methods that change a fault may be called from any thread:
- * they bring every lane to a halt, and the change is in force on every link, also for what is on its way, when they
- * return.
+ * The network faults of one runtime, and the resulting conditions of each link. Any thread may change faults. A change
+ * runs at a safepoint and applies to all links, including data in flight, when the call returns.
  */
 public final class VirtualNetwork {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -30,7 +29,10 @@ public final class VirtualNetwork {
     private final List<DelegatedFault> delegated = new ArrayList<>();
     private final List<Outage> outages = new ArrayList<>();
     private final Map<String, String> standsWith = new HashMap<>();
-    /** Guarded by itself. Each knows its place: a large cluster has millions of streams. */
+    /**
+     * Guarded by itself. Each watcher stores its index for O(1) removal, because a large cluster has millions of
+     * streams.
+     */
     private final List<LinkWatcher> watchers = new ArrayList<>();
 
     private volatile boolean whole = true;
@@ -42,10 +44,10 @@ public final class VirtualNetwork {
     private volatile @Nullable KeepAlive lastKeepAlive;
 
     /**
-     * A network without faults.
+     * Creates a network without faults.
      *
-     * @param safepoint runs an action while every lane stands still and returns when it is done
-     * @param nowNs base time
+     * @param safepoint runs an action at a safepoint and waits for it
+     * @param nowNs supplies the base time
      */
     public VirtualNetwork(RandomSource random, LongSupplier nowNs, Consumer<Runnable> safepoint) {
         this.random = random;
@@ -53,30 +55,23 @@ public final class VirtualNetwork {
         this.safepoint = safepoint;
     }
 
-    /**
-     * From now on tells {@code newObserver} of faults, and of what travels on pipes that are made from now on. Before
-     * the first stream.
-     */
+    /** Sets the observer of faults and traffic. Must be called before the first stream opens. */
     public void observe(NetworkObserver newObserver) {
         observer = newObserver;
     }
 
-    /** How patient streams are that are opened from now on; {@link TcpTimes#LINUX} when nothing is said. */
+    /** Sets the timeouts of new streams. The default is {@link TcpTimes#LINUX}. */
     public void times(TcpTimes newTimes) {
         times = newTimes;
     }
 
-    /** How patient streams are that are opened now. */
     public TcpTimes times() {
         return times;
     }
 
     /**
-     * How a stream is kept alive; most are alike, and share it.
-     *
-     * @param idleMs silence before the other side is asked for the first time; 0: never
-     * @param intervalMs time between two questions
-     * @param probes questions without an answer after which the stream ends
+     * Returns keepalive settings, or null if {@code idleMs} is 0. Reuses the last instance, because most streams have
+     * equal settings.
      */
     public @Nullable KeepAlive keepAlive(long idleMs, long intervalMs, int probes) {
         if (idleMs == 0) {
@@ -91,37 +86,36 @@ public final class VirtualNetwork {
         return wanted;
     }
 
-    /** A pipe that feeds {@code sink} on {@code lane}, on a link as it is now. Called on the lane. */
+    /** Creates a pipe with the link's current conditions. Called on {@code loop}. */
     public Pipe pipe(LinkId link, Lane lane, Pipe.Sink sink) {
         return new Pipe(link, lane, sink, times, conditions(link), observer);
     }
 
-    /** Applies one rule to all these links until the fault is closed. */
+    /** Applies a rule to the links until the fault is closed. */
     public InjectedFault apply(Links links, Rule.Factory rule) {
         return apply(links, rule, "rule on " + links);
     }
 
-    /** Cuts the links between two sides. */
+    /** Cuts the links between two groups of endpoints. */
     public InjectedFault partition(Collection<String> a, Collection<String> b, LinkCut mode) {
         return cut(Links.between(Endpoints.of(a), Endpoints.of(b)), mode);
     }
 
-    /** Cuts an endpoint from all others, and from all client views that do not stand with it. */
+    /** Cuts an endpoint off from all others, except the client views colocated with it. */
     public InjectedFault isolate(String endpoint, LinkCut mode) {
         return cut(Links.between(Endpoints.of(endpoint), Endpoints.allBut(Set.of(endpoint))), mode);
     }
 
-    /** Makes several changes at one moment. */
+    /** Applies several changes at one safepoint. */
     public void together(Runnable changes) {
         atSafepoint(changes);
     }
 
-    /** Cuts these links. */
     public InjectedFault cut(Links links, LinkCut mode) {
         return apply(links, Rules.cut(mode), mode + " of " + links);
     }
 
-    /** Resets all streams that are open on these links now; new ones can be opened. */
+    /** Resets the open streams on these links. New connections are not affected. */
     public void reset(Links links) {
         atSafepoint(() -> {
             for (LinkWatcher watcher : watchers()) {
@@ -132,12 +126,12 @@ public final class VirtualNetwork {
         });
     }
 
-    /** Holds, drops or doubles the bus packets that match, on these links. */
+    /** Holds, drops or duplicates matching bus packets on these links. */
     public MessageFilter messages(Links links, Predicate<BusMessage> predicate, MessageFilter.Action action) {
         return messages(links, predicate, action, action + " of bus messages on " + links);
     }
 
-    /** Holds, drops or doubles the bus packets that match, on these links, under a name of the caller's choice. */
+    /** Holds, drops or duplicates matching bus packets on these links. */
     public MessageFilter messages(
             Links links, Predicate<BusMessage> predicate, MessageFilter.Action action, String description) {
         MessageFilter filter = new MessageFilter(this, links.on(StreamPlane.BUS), predicate, action, description);
@@ -151,10 +145,10 @@ public final class VirtualNetwork {
     }
 
     /**
-     * Keeps a fault that others carry out.
+     * Registers a fault that another component applies.
      *
-     * @param links where it is in force, for those who read of it
-     * @param end is called at a safepoint when it is over, unless everything is
+     * @param links the affected links, for reporting only
+     * @param end called at a safepoint when the fault is healed, but not when the network shuts down
      */
     public DelegatedFault delegate(Links links, Runnable end, String description) {
         DelegatedFault fault = new DelegatedFault(this, links, end, description);
@@ -165,7 +159,7 @@ public final class VirtualNetwork {
         return fault;
     }
 
-    /** Ends every fault. */
+    /** Heals all faults except power outages. */
     public void heal() {
         atSafepoint(() -> {
             List.copyOf(delegated).forEach(this::remove);
@@ -181,10 +175,7 @@ public final class VirtualNetwork {
         });
     }
 
-    /**
-     * Says that there is nothing left to carry anything: faults are over, and closing them does nothing more. At a
-     * safepoint.
-     */
+    /** Deactivates all faults when the runtime closes. Closing one afterwards has no effect. Called at a safepoint. */
     public void end() {
         faults.forEach(KeptFault::abandon);
         filters.forEach(MessageFilter::abandon);
@@ -197,8 +188,8 @@ public final class VirtualNetwork {
     }
 
     /**
-     * The machine of an endpoint loses its power: nobody there answers any more, not even with a refusal. Healing does
-     * not change that. At a safepoint.
+     * Black-holes all traffic to an endpoint until {@link #powerOn}. Healing has no effect on it. Called at a
+     * safepoint.
      */
     public void powerOff(String endpoint) {
         Outage outage = new Outage(endpoint);
@@ -207,7 +198,7 @@ public final class VirtualNetwork {
         refresh();
     }
 
-    /** The machine runs again, if it did not: what is sent to it again arrives. At a safepoint. */
+    /** Ends the endpoint's power outage, if any. Called at a safepoint. */
     public void powerOn(String endpoint) {
         for (Outage outage : List.copyOf(outages)) {
             if (outage.endpoint.equals(endpoint)) {
@@ -219,7 +210,7 @@ public final class VirtualNetwork {
         }
     }
 
-    /** The faults in force, oldest first. */
+    /** Returns the active link faults, filters and delegated faults, each oldest first. */
     public List<InjectedFault> faults() {
         List<InjectedFault> all = new ArrayList<>();
         atSafepoint(() -> {
@@ -230,9 +221,7 @@ public final class VirtualNetwork {
         return all;
     }
 
-    /**
-     * Says that an endpoint stands on another one's side: faults that name the other apply to it too. Null: on its own.
-     */
+    /** Colocates an endpoint with another, so that the other's faults also apply to it. Null removes the colocation. */
     public void place(String endpoint, @Nullable String with) {
         atSafepoint(() -> {
             if (with == null) {
@@ -244,13 +233,12 @@ public final class VirtualNetwork {
         });
     }
 
-    /** The present conditions of a link, null when it is whole. Called on a lane. */
+    /** Returns the link's current conditions, or null if it is healthy. Called on a loop. */
     public @Nullable Conditions conditions(LinkId link) {
         if (whole || link.from().equals(link.to())) {
-            return null; // nothing is between a node and its own machine
+            return null; // faults never apply between a node and its own machine
         }
-        // Faults change only while all lanes stand still, but two lanes may look at once: rules are made under the
-        // lock.
+        // Faults change only at safepoints, but rules are created lazily and two loops may get here at once.
         synchronized (faults) {
             return compute(link);
         }
@@ -265,7 +253,6 @@ public final class VirtualNetwork {
         return found[0] != null && found[0].isCutForGood(nowNs.getAsLong());
     }
 
-    /** From now on tells {@code watcher} of changes. Called on a lane. */
     public void watch(LinkWatcher watcher) {
         synchronized (watchers) {
             watcher.place = watchers.size();
@@ -273,7 +260,6 @@ public final class VirtualNetwork {
         }
     }
 
-    /** Tells {@code watcher} no more. Called on a lane. */
     public void forget(LinkWatcher watcher) {
         synchronized (watchers) {
             if (watcher.place != LinkWatcher.NOWHERE) {
@@ -329,7 +315,7 @@ public final class VirtualNetwork {
         }
     }
 
-    /** Applies one rule to all these links until the fault is closed, under a name of the caller's choice. */
+    /** Applies a rule to the links until the fault is closed. */
     public InjectedFault apply(Links links, Rule.Factory rule, String description) {
         LinkFault[] made = new LinkFault[1];
         atSafepoint(() -> {

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One side of a stream inside the world. What is written in a turn leaves at its end as one segment, whose buffer
- * changes hands: it is copied once, and given back to the receiver's lane when handled.
+ * One end of an in-memory TCP connection. The data written in an iteration is sent as one segment when the iteration
+ * ends. It is copied once; the receiver then returns the buffer to its own loop's pool.
  */
 public final class VirtualStream extends StreamSide implements Pipe.SegmentSink {
     private static final Logger LOG = LazyLogger.of(VirtualStream.class);
@@ -24,16 +24,15 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
     private final Party owner;
     final Pipe in;
     private final Directory.@Nullable Door door;
-    /** The other side; null before there is one. */
     @Nullable
     VirtualStream peer;
 
     private @Nullable StreamHandler handler;
-    /** Changed on its lane; the other side looks at it. */
+    /** Written on the owner's loop and also read by the peer. */
     volatile TcpState state;
 
     private final SendBuffer written = new SendBuffer();
-    /** Bytes that this side's kernel has and its process has not taken. */
+    /** Bytes that have reached this end's kernel but not its handler. */
     private long unreadBytes;
 
     private final Unheard unheard = new Unheard(this);
@@ -58,9 +57,9 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
     }
 
     /**
-     * Opens a stream from {@code owner} to a door of this world. Called on the owner's lane.
+     * Connects {@code owner} to a listener in the same runtime. Called on the owner's loop.
      *
-     * @param local the address that the other side sees
+     * @param local the source address that the peer sees
      */
     public static Stream connect(
             VirtualNetwork network,
@@ -115,12 +114,12 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
             send(written.takeFor(peer.in));
         }
         if (state == TcpState.ENDING) {
-            Segment end = new Segment(peer.in, Segment.Kind.FIN); // first: it may fail for want of memory
+            Segment end = new Segment(peer.in, Segment.Kind.FIN); // first, because it may run out of memory
             change(TcpState.Event.END_SENT);
             send(end);
         }
         if (sends && in.isFaulty() && in.isSilent()) {
-            unheard.since(owner.lane().nowNs()); // it may arrive, but its acknowledgement will not
+            unheard.since(owner.lane().nowNs()); // the data may arrive, but its acknowledgement will not
         }
     }
 
@@ -156,7 +155,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         }
     }
 
-    /** What the kernel does with a socket that its process closes without a word, or whose process is killed. */
+    /** Closes the stream as the kernel does when its process is killed or calls {@code close(2)}. */
     @Override
     public void abandon() {
         if (state == TcpState.ENDING) {
@@ -171,7 +170,6 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         }
     }
 
-    /** What the kernel had not taken yet. */
     private void forgetQueued() {
         long queued = queuedBytes();
         if (queued > 0 && peer != null) {
@@ -186,7 +184,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         if (peer != null) {
             peer.in.senderVanished();
             if (state == TcpState.CONNECTING && peer.state == TcpState.EXPECTED) {
-                peer.change(TcpState.Event.OVER); // an opening on the wire would be answered, and the answer lost
+                peer.change(TcpState.Event.OVER); // the answer to a SYN in flight would be lost
             }
         }
         if (state.isOver()) {
@@ -211,7 +209,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         return state.isWritable();
     }
 
-    /** Comes in as a kernel would see it: also while the owner is paused. */
+    /** Receives a segment at kernel level, even while the owner is paused. */
     @Override
     public void arrive(Segment segment) {
         if (segment.kind == Segment.Kind.SYN) {
@@ -224,7 +222,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         }
     }
 
-    /** A kernel answers with a reset what belongs to no stream that it knows. */
+    /** Answers a segment for a closed stream with a reset. */
     private void refuse(Segment segment) {
         owner.lane().recycle(segment.bytes);
         if (segment.kind != Segment.Kind.RST
@@ -272,14 +270,14 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         }
     }
 
-    /** Somebody else listens there by now. */
+    /** Connects to the listener that has since taken the address. */
     private void redial(Directory.Door now) {
         if (state != TcpState.CONNECTING) {
             return;
         }
         try {
             dial(now);
-        } catch (OutOfMemoryError e) { // whoever connects would wait for an answer in vain
+        } catch (OutOfMemoryError e) { // retry, or the connect would never be answered
             owner.lane().awaitMemory();
             dial(now);
         }
@@ -345,7 +343,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         }
     }
 
-    /** The side that wanted to connect waits no more. */
+    /** Called on the accepting end when the peer's connect has timed out. */
     private void giveUp() {
         in.clear();
         if (state == TcpState.OPEN) {
@@ -375,7 +373,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         change(event);
         cancelConnectDeadline();
         unheard.stop();
-        // While the other side believes in the stream, what it sends must still meet the faults on the way.
+        // While the peer considers the stream open, faults must still apply to its segments.
         if (peer == null || !peer.state.isKnown()) {
             network.forget(in);
             if (peer != null) {
@@ -398,7 +396,6 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         }
     }
 
-    // ---- silence
 
     @Override
     public void heldBack(long sentNs) {
@@ -408,7 +405,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         }
     }
 
-    /** Nobody has acknowledged anything for too long. */
+    /** Called when the retransmission or keepalive timeout expires. */
     void giveUpSending() {
         if (peer != null) {
             owner.lane().hand(peer.owner.lane(), peer.in::clear);
@@ -424,7 +421,7 @@ public final class VirtualStream extends StreamSide implements Pipe.SegmentSink 
         }
     }
 
-    /** Ends both sides at their next turns. */
+    /** Resets both ends in their next iterations. */
     @Override
     public void resetByFault() {
         CloseCause cause = state.isOpening() ? CloseCause.REFUSED : CloseCause.RESET;

@@ -4,14 +4,13 @@ import java.util.Arrays;
 import java.util.function.ObjIntConsumer;
 
 /**
- * Collects what comes over a real socket of the cluster bus until packets are whole, for what happens to them on their
- * way happens to whole ones. What begins otherwise, as a stranger's words and all that is encrypted do, goes through as
- * it comes: whoever reads it will judge.
+ * Reassembles cluster bus packets from a real socket, because message filters need complete packets. Other data, such
+ * as TLS records or garbage, passes through unchanged for the receiver to validate.
  */
 public final class WholePackets {
     private static final byte[] NOTHING = {};
     private static final int PREFIX_BYTES = 8;
-    /** Longer packets are sent by nobody; their bytes go through in pieces. */
+    /** Data that declares a longer packet passes through unbuffered. */
     private static final int LENGTH_LIMIT_BYTES = 1 << 29;
 
     private byte[] held = NOTHING;
@@ -19,9 +18,9 @@ public final class WholePackets {
     private boolean foreign;
 
     /**
-     * Takes what arrived.
+     * Consumes received bytes.
      *
-     * @param sink gets whole packets, one or several at once, which begin at 0; it must not keep the array
+     * @param sink receives one or more complete packets at offset 0; must not retain the array
      */
     public void accept(byte[] bytes, int count, ObjIntConsumer<byte[]> sink) {
         if (length == 0 && (foreign || wholeBytes(bytes, count) == count)) {
@@ -44,7 +43,7 @@ public final class WholePackets {
         sink.accept(packets, whole);
     }
 
-    /** How many of the bytes belong to whole packets, or to none at all. */
+    /** Returns the number of leading bytes that form complete packets, or all bytes if they are not bus traffic. */
     private int wholeBytes(byte[] bytes, int end) {
         int at = 0;
         while (at < end) {

@@ -1,6 +1,8 @@
 /**
- * The network that the test owns: streams between endpoints inside one world, and the faults on the links between them.
- * Knows nothing of threads or sockets: a {@link io.clusterjar.net.virtual.Lane} runs what is due.
+ * The virtual network: in-memory streams with TCP semantics, and faults on the links between endpoints.
+ * {@link io.clusterjar.net.virtual.VirtualNetwork} holds the faults, {@link io.clusterjar.net.virtual.VirtualStream} is
+ * one end of a connection, and {@link io.clusterjar.net.virtual.Pipe} applies faults to one direction. Must not depend
+ * on threads or sockets; a {@link io.clusterjar.net.virtual.Lane} runs all tasks.
  */
 @NullMarked
 package io.clusterjar.net.virtual;

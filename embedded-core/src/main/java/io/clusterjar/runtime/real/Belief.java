@@ -9,8 +9,8 @@ import io.clusterjar.net.virtual.TcpTimes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a socket's side believes in the other while a fault swallows what they say. Costs nothing on a link that is
- * whole.
+ * Simulates retransmission and keepalive timeouts for a real socket whose link is black-holed. Creates no timer on a
+ * healthy link.
  */
 final class Belief {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -35,7 +35,7 @@ final class Belief {
         keepAlive = wanted;
     }
 
-    /** Lets the kernel ask as well, where a fault has no part in the silence. */
+    /** Also configures keepalive in the kernel, to detect real failures. */
     void tell(TcpConnection socket) {
         KeepAlive wanted = keepAlive;
         if (wanted != null) {
@@ -43,14 +43,12 @@ final class Belief {
         }
     }
 
-    /** Something was written. */
     void written() {
         if (isSilent()) {
             patience().unheard(lane.nowNs(), false);
         }
     }
 
-    /** The link's conditions changed. */
     void look(boolean connected) {
         if (!isSilent()) {
             stop();

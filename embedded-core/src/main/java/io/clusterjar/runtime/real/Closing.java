@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.agrona.CloseHelper;
 
-/** Closes what the runtime has opened; a failure says what could not be closed. */
+/** Closes resources, and reports failures as {@link UncheckedIOException}s that name the resource. */
 public final class Closing {
     private Closing() {}
 
-    /** Closes it; throws {@link UncheckedIOException} when that fails. */
     public static void close(AutoCloseable opened) {
         CloseHelper.close(
                 failure -> {

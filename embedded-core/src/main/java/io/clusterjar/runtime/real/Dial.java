@@ -13,18 +13,17 @@ import java.nio.channels.UnsupportedAddressTypeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to the outside that is not made yet: how long it may take, and what is written meanwhile. Used on its
- * node's loop.
+ * An outgoing socket connection in progress, with its timeout and the data written so far. Confined to the node's loop.
  */
 final class Dial {
-    /** Real time within which a refusal comes; systems wait for an answer for 20 s and more. */
+    /** A slower failure counts as a timeout. Operating systems wait at least 20 s for an answer. */
     private static final long LONGEST_REFUSAL_NS = 10_000_000_000L;
 
     private final ByteArrayOutputStream early = new ByteArrayOutputStream(0);
     private final Lane.Deadline deadline;
     private long beganNs;
 
-    /** It has {@code patienceNs} of base time. */
+    /** Starts the connect timeout, in base time. */
     Dial(Lane lane, long patienceNs, Runnable timedOut) {
         deadline = lane.schedule(lane.nowNs() + patienceNs, timedOut);
     }
@@ -37,7 +36,7 @@ final class Dial {
         return early.size();
     }
 
-    /** Begins to connect for real, with all that was written; null when there is no such place. */
+    /** Opens the socket and queues the buffered data. Returns null if the connect fails immediately. */
     @Nullable
     TcpConnection begin(Poller poller, Address to, TcpConnection.Listener listener) {
         InetSocketAddress target = new InetSocketAddress(to.host(), to.port());
@@ -48,11 +47,11 @@ final class Dial {
             early.reset();
             return connection;
         } catch (IOException | UnresolvedAddressException | UnsupportedAddressTypeException e) {
-            return null; // the last: by IPv6 from a machine that has none
+            return null; // includes an IPv6 target on a machine without IPv6
         }
     }
 
-    /** Why it failed. What a system says of it is in its own language; but only silence takes that long. */
+    /** Classifies a failure by its duration, because the exception's message is localised. */
     CloseCause causeOfFailure() {
         return System.nanoTime() - beganNs > LONGEST_REFUSAL_NS ? CloseCause.TIMED_OUT : CloseCause.REFUSED;
     }

@@ -7,7 +7,7 @@ import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A file that is written at its end. */
+/** Appends to a real file. */
 final class FileAppender implements Disk.Appender {
     private final String name;
     private final RandomAccessFile file;

@@ -26,22 +26,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's directory on a real disk. A lock keeps any other node, of this JVM or another, from using it at the same
- * time; unless they share it, each under a name of its own. Each file is used by one thread at a time.
+ * A node's directory on the real file system. A lock excludes other nodes in any process, unless they share the
+ * directory under different names. Each file is used by one thread at a time.
  */
 public final class FileDisk implements Disk {
     private static final String LOCK_NAME = ".lock";
     private static final String TEMPORARY_PREFIX = ".temp-";
-    /** What nodes call files that get another name when they are whole. */
+    /** Prefix of files that a node renames once they are complete. */
     private static final String UNFINISHED_PREFIX = "temp-";
 
     private static final int MAX_DEPTH = 2;
 
-    /** What goes to the operating system at once is copied out of the heap first. */
+    /** Limits each system call, because the JDK copies the data to native memory first. */
     static final int MAX_PIECE_BYTES = 64 * 1024;
 
     private final Path directory;
-    /** Who shares the directory with others; empty when nobody does. */
+    /** This node's name in a shared directory, or empty if the directory is exclusive. */
     private final String sharer;
 
     private final FilePlatform platform;
@@ -49,25 +49,25 @@ public final class FileDisk implements Disk {
     private final @Nullable Annex annex;
 
     /**
-     * Takes a directory, which is created when missing.
+     * Locks a directory, creating it if necessary.
      *
-     * @throws UncheckedIOException when another node has it, or it cannot be written
+     * @throws UncheckedIOException if another node uses it, or it is not writable
      */
     public FileDisk(Path directory) {
         this(directory, "", null, FilePlatform.SYSTEM);
     }
 
-    /** The same with room for values, which is in that directory, too, and closed with this disk. */
+    /** Locks a directory that also holds an off-heap store, which is closed with this disk. */
     public FileDisk(Path directory, Annex annex) {
         this(directory, "", annex, FilePlatform.SYSTEM);
     }
 
     /**
-     * Takes a directory that others share, as processes of Redis may. Files that are not finished are told apart by
-     * {@code sharer}; all others have to have different names, as the nodes' parameters say, and may be elsewhere.
+     * Opens a directory that other nodes may share, as Redis processes can. Temporary file names include
+     * {@code shareName}. All other files need distinct configured names, and may be outside the directory.
      *
-     * @param sharer the name of a file that no other node has, seen from the directory; it need not be there
-     * @throws UncheckedIOException when another node has that name. A read-only directory is used without a lock.
+     * @param sharer a relative file name that is unique to this node; the file need not exist
+     * @throws UncheckedIOException if another node uses that name. A read-only directory is used without a lock.
      */
     public FileDisk(Path directory, String sharer) {
         this(directory, sharer, null, FilePlatform.SYSTEM);
@@ -117,7 +117,7 @@ public final class FileDisk implements Disk {
         }
     }
 
-    /** As {@link #replace(String, byte[], boolean)}, for a file anywhere: {@code target}, which is absolute. */
+    /** Like {@link #replace(String, byte[], boolean)}, for any absolute path. */
     public static void replace(Path target, byte[] content, boolean sync) throws IOException {
         replace(target, content, sync, FilePlatform.SYSTEM);
     }
@@ -188,13 +188,13 @@ public final class FileDisk implements Disk {
     }
 
     private interface Change {
-        /** Whether there was anything to change. */
+        /** Returns true if anything changed. */
         boolean make() throws IOException;
     }
 
     /**
-     * Does something by which {@code file} loses its name; what is returned makes that last, and gives back the room of the
-     * file, which takes long if that is long: so it is open until then.
+     * Applies a change that unlinks {@code file}, but keeps the file open, because freeing a large file is slow. The
+     * returned task closes it and syncs the directory.
      */
     private Runnable holding(Path file, String doing, String name, Change change) {
         try {
@@ -249,7 +249,7 @@ public final class FileDisk implements Disk {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** All that can be seen: folders of others may be closed to us, and what others have there may go meanwhile. */
+    /** Lists the files, skipping entries that are unreadable or are deleted concurrently. */
     private List<Path> files() {
         List<Path> files = new ArrayList<>();
         try {
@@ -294,7 +294,7 @@ public final class FileDisk implements Disk {
         return annex;
     }
 
-    /** Gives the directory back. Closing twice is fine. */
+    /** Releases the directory. Idempotent. */
     @Override
     public void close() {
         if (annex != null) {
@@ -329,7 +329,7 @@ public final class FileDisk implements Disk {
         return resolved;
     }
 
-    /** The file in which this node keeps what others keep unfinished under the same name. */
+    /** Returns this node's name for a temporary file in a shared directory. */
     private String own(String rest) {
         return UNFINISHED_PREFIX + sharer + "-" + rest;
     }
@@ -347,12 +347,12 @@ public final class FileDisk implements Disk {
         }
     }
 
-    /** What is thrown when {@code doing} something with a file has failed; the system's words end its message. */
+    /** Returns an exception whose message ends with the operating system's reason. */
     public static UncheckedIOException failed(String doing, String name, IOException cause) {
         return new UncheckedIOException(doing + " " + name + ": " + reason(cause), cause);
     }
 
-    /** Some exceptions of files say no more than the file's name: what they mean is in their own, or in brackets. */
+    /** Extracts the reason. Some exceptions convey it only by their type, others in parentheses after the file name. */
     private static String reason(IOException cause) {
         if (cause instanceof AccessDeniedException) {
             return "Permission denied";

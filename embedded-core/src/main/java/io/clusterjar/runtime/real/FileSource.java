@@ -4,7 +4,7 @@ import io.clusterjar.persistence.Source;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 
-/** A file that is read from its beginning on. */
+/** Reads a real file sequentially. */
 final class FileSource implements Source {
     private final String name;
     private final RandomAccessFile file;

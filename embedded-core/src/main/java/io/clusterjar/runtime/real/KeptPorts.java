@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the ports of nodes that are down, so that no other socket takes them before the node restarts. A port is either
- * bound without listening, which refuses connections, or silent, like that of a machine without power. Where a bound
- * port does not refuse connections (macOS), it is left free. Thread-safe, because nodes may fail at the same time.
+ * Reserves the ports of stopped nodes, so that no other socket takes them before a restart. A port is either bound
+ * without listening, which refuses connections, or silent, like that of a machine without power. Where a bound port
+ * does not refuse connections (macOS), it is left free. Thread-safe, because nodes may fail concurrently.
  */
 public final class KeptPorts {
-    /** By how others find who listens there: everywhere and at the loopback, a port can be had once only. */
+    /** Keyed by {@link Address#nearby}, because a wildcard and a loopback socket cannot share a port. */
     private final Map<Address, Kept> kept = new LinkedHashMap<>();
 
     private final TcpPlatform platform;
@@ -32,9 +32,9 @@ public final class KeptPorts {
     }
 
     /**
-     * Keeps the port of a node that is down, unless clients would then time out instead of being refused.
+     * Reserves the port of a stopped node, unless clients would then time out instead of being refused.
      *
-     * @return true if the port is kept
+     * @return true if the port is reserved
      */
     public boolean keep(Address address, String owner) {
         return platform.refusesOnBoundPort() && reserve(address, owner);
@@ -59,18 +59,18 @@ public final class KeptPorts {
     }
 
     /**
-     * Keeps a port that was just closed, and lets nobody hear anything there; without effect where it cannot be had
-     * again.
+     * Reserves a port that has just been closed, and drops connection attempts to it. Does nothing if it cannot be
+     * bound.
      */
     public synchronized void keepSilent(Address address, String owner, List<SocketChannel> waiting) {
         try {
             put(address, SilentPort.open(address, waiting, platform), owner);
         } catch (UncheckedIOException e) {
-            waiting.forEach(Closing::close); // somebody was faster; the node will say so when it comes back
+            waiting.forEach(Closing::close); // another socket took the port; a restart reports that
         }
     }
 
-    /** Keeps {@code another} port of a node as {@code port} is kept: silent, or not. */
+    /** Reserves {@code another} for the same owner and in the same mode as {@code port}. */
     synchronized void keepBeside(Address port, Address another) {
         Kept first = kept.get(port.nearby());
         String owner = first == null ? "" : first.owner;
@@ -88,7 +88,6 @@ public final class KeptPorts {
         }
     }
 
-    /** Gives a port back to the system. */
     synchronized void release(Address address) {
         Kept port = kept.remove(address.nearby());
         if (port != null) {
@@ -96,7 +95,6 @@ public final class KeptPorts {
         }
     }
 
-    /** Gives back all ports of an owner who does not come back. */
     public synchronized void release(String owner) {
         kept.values().removeIf(port -> {
             boolean its = port.owner.equals(owner);
@@ -107,7 +105,6 @@ public final class KeptPorts {
         });
     }
 
-    /** Gives all ports back. */
     public synchronized void releaseAll() {
         kept.values().forEach(port -> Closing.close(port.channel));
         kept.clear();

@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
-/** Chooses port numbers: one whose bus port is a port too, and clashes with nobody's. */
+/** Allocates client ports whose cluster bus port is also valid and unused. */
 public final class PortChooser {
     private static final int MAX_TRIES = 200;
     private static final int FIRST_VIRTUAL_PORT = 7_000;
-    /** The last one that has a bus port. */
+    /** The highest port whose bus port is in range. */
     private static final int LAST_PORT = Address.MAX_PORT - Address.BUS_PORT_OFFSET;
-    /** So far below one that is too high there is one whose bus port is neither too high nor the one above. */
+    /** Offset from a port that is too high to one whose bus port is in range and differs from the original. */
     private static final int STEP_DOWN = 2 * Address.BUS_PORT_OFFSET;
 
     private final Directory directory;
@@ -27,18 +27,17 @@ public final class PortChooser {
     private final Set<Integer> busPorts = ConcurrentHashMap.newKeySet();
     private final BiFunction<String, Integer, ServerSocketChannel> system;
 
-    /** Chooses around the doors of {@code directory}. */
     public PortChooser(Directory directory) {
         this(directory, TcpDoor::bind);
     }
 
-    /** The same where {@code system} binds ports, and gives one for port 0. */
+    /** Creates an allocator that binds ports through {@code binder}. */
     PortChooser(Directory directory, BiFunction<String, Integer, ServerSocketChannel> system) {
         this.directory = directory;
         this.system = system;
     }
 
-    /** A free port for a node in a world without sockets. */
+    /** Returns a free port on the virtual network. */
     public int chooseVirtual(String host) {
         for (int port = FIRST_VIRTUAL_PORT; port <= LAST_PORT; port++) {
             if (reserve(host, port)) {
@@ -49,10 +48,9 @@ public final class PortChooser {
     }
 
     /**
-     * Binds a listening channel; port 0 chooses.
+     * Binds a listening channel, choosing a port if it is 0.
      *
-     * @param withBus whether the port that is chosen must have a bus port that is free on this machine as well, which
-     *     is kept until somebody binds it
+     * @param withBus true to also reserve a chosen port's bus port on this machine, until that is bound
      */
     public ServerSocketChannel bind(Address at, boolean withBus) {
         if (at.port() != 0) {
@@ -84,8 +82,8 @@ public final class PortChooser {
     }
 
     /**
-     * A port of the system's choice, or one below: some systems give one after the other, and for hours none but those
-     * that are too high.
+     * Binds an ephemeral port, or a lower one if it is too high. Some systems assign ports sequentially and may return
+     * only high ones for hours.
      */
     private ServerSocketChannel draw(String host, List<ServerSocketChannel> unfit) {
         ServerSocketChannel drawn = system.apply(host, 0);
@@ -98,11 +96,11 @@ public final class PortChooser {
             unfit.add(drawn);
             return below;
         } catch (UncheckedIOException e) {
-            return drawn; // somebody has that one
+            return drawn; // the lower port is in use
         }
     }
 
-    /** Chooses one more port for a node that is down, which has {@code port} already, and keeps it for the node. */
+    /** Allocates and reserves another port for the stopped node that owns {@code port}. */
     public Address keepAnother(Address port) {
         ServerSocketChannel bound = bind(port.withPort(0), false);
         Address another = port.withPort(bound.socket().getLocalPort());
@@ -111,7 +109,6 @@ public final class PortChooser {
         return another;
     }
 
-    /** The ports of nodes that are down. */
     public KeptPorts kept() {
         return kept;
     }

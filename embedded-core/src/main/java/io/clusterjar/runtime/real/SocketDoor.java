@@ -26,13 +26,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listening socket of a node, for one view of clients. While the node is paused the kernel goes on accepting into its
- * backlog, as it does for a stopped process, but nobody is served; the same while their link is held. While what they
- * send disappears, so do their wishes to connect: the port is silent.
+ * A node's listening socket for one client view, with faults applied. While the node is paused or the link is held, the
+ * kernel accepts into the backlog, as for a stopped process. While the link is black-holed, a {@link SilentPort}
+ * replaces the socket and drops connection attempts.
  */
 public final class SocketDoor implements TcpDoor.Guest {
     private static final Logger LOG = LazyLogger.of(SocketDoor.class);
-    /** Base time after which accepting is tried again when the kernel could not. */
+    /** Delay before retrying a failed accept, in base time. */
     private static final long RETRY_NS = 100_000_000;
 
     private static final long WARNING_INTERVAL_NS = 10_000_000_000L;
@@ -46,7 +46,7 @@ public final class SocketDoor implements TcpDoor.Guest {
     private final String clients;
     private final Net.StreamAcceptor acceptor;
     private final Address at;
-    /** Null while nobody can reach it. */
+    /** Null while the port is silent. */
     private @Nullable TcpDoor door;
 
     private @Nullable SilentPort silence;
@@ -56,11 +56,10 @@ public final class SocketDoor implements TcpDoor.Guest {
     private long nextWarningNs = Long.MIN_VALUE;
 
     /**
-     * Serves a bound channel.
+     * Starts accepting on a bound channel.
      *
-     * @param at where it listens
-     * @param clients the endpoint that those who come stand at
-     * @param naming by which addresses these clients know the nodes
+     * @param clients the endpoint of the connecting clients
+     * @param naming maps node addresses for these clients
      */
     public SocketDoor(
             VirtualNetwork network,
@@ -88,20 +87,18 @@ public final class SocketDoor implements TcpDoor.Guest {
         refresh();
     }
 
-    /** The endpoint that those who come stand at. */
     public String clients() {
         return clients;
     }
 
-    /** Where it listens. */
     public Address at() {
         return at;
     }
 
-    /** Opens to clients only as their link and the node allow. */
+    /** Applies the current state of the links and the node to the socket. */
     public void refresh() {
         try {
-            // A listener that could not be opened again stays open, and only stops accepting.
+            // If the port could not be bound again, keep the socket and only stop accepting.
             boolean silent = (inbound.isSilent() || outbound.isSilent())
                     && poller.platform().rebindsWithOpenConnections();
             if (silent && silence == null) {
@@ -119,7 +116,7 @@ public final class SocketDoor implements TcpDoor.Guest {
     }
 
     private void fallSilent() {
-        // Who came before has come: his connection is made, and silent like all others.
+        // Connections in the backlog are already established, so they are accepted and stall like all others.
         leave().forEach(channel -> loop.hand(loop, () -> serve(channel)));
         silence = SilentPort.open(at, List.of(), poller.platform());
     }
@@ -132,7 +129,7 @@ public final class SocketDoor implements TcpDoor.Guest {
         door = TcpDoor.open(poller, TcpDoor.bind(at.host(), at.port()), this);
     }
 
-    /** Gives up the port, and who waits there. */
+    /** Releases the port and returns the connections from its backlog. */
     private List<SocketChannel> leave() {
         List<SocketChannel> waiting = door == null ? List.of() : door.leave();
         door = null;
@@ -144,7 +141,7 @@ public final class SocketDoor implements TcpDoor.Guest {
         return waiting;
     }
 
-    /** Closes it; the port is free once the loop has settled. */
+    /** Stops listening. The port is free after the loop's next select. */
     public void close() {
         forget();
         if (door != null) {
@@ -155,7 +152,7 @@ public final class SocketDoor implements TcpDoor.Guest {
         }
     }
 
-    /** Its machine has lost its power: gives up the port, and who waits there. */
+    /** Releases the port after a power loss, and returns the connections from its backlog. */
     public List<SocketChannel> vanish() {
         forget();
         return leave();
@@ -191,7 +188,7 @@ public final class SocketDoor implements TcpDoor.Guest {
         try {
             onAccept(channel);
         } catch (IOException e) {
-            Closing.close(channel); // the guest left before it was served
+            Closing.close(channel); // the client has already disconnected
         }
     }
 
@@ -209,7 +206,7 @@ public final class SocketDoor implements TcpDoor.Guest {
         host.deliver(() -> stream.accept(acceptor));
     }
 
-    /** What comes from another node by a door for clients is a replica, as good as always. */
+    /** Returns the plane of a connection from another node. On a client port, that is almost always replication. */
     private StreamPlane planeOfNodes() {
         return plane == StreamPlane.CLIENT ? StreamPlane.REPLICATION : plane;
     }
@@ -227,7 +224,7 @@ public final class SocketDoor implements TcpDoor.Guest {
             return conditions != null && conditions.isCutForGood(loop.nowNs()) && !isReset();
         }
 
-        /** Whether what is sent over the link disappears until somebody mends it. */
+        /** Returns true if the link is black-holed until a fault is healed. */
         boolean isSilent() {
             return conditions != null
                     && conditions.isCutForGood(loop.nowNs())

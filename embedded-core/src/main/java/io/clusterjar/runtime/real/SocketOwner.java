@@ -4,30 +4,28 @@ import io.clusterjar.net.tcp.Poller;
 import io.clusterjar.net.virtual.Party;
 import org.jspecify.annotations.Nullable;
 
-/** A node as its sockets see it. Used on its loop, or at a safepoint. */
+/** A node as seen by its real sockets. Used on its loop or at a safepoint. */
 public interface SocketOwner extends Party {
-    /** The sockets of its loop. */
     Poller poller();
 
-    /** The endpoint of the node for which they speak who connect from this address; null for clients. */
+    /** Returns the endpoint of the node that connects from this source address, or null for a client. */
     @Nullable
     String speaker(String host);
 
-    /** Whether it is neither killed nor closed. */
     boolean isAlive();
 
-    /** Whether it is paused or asleep. */
+    /** Returns true if the node is paused or asleep. */
     boolean standsStill();
 
-    /** Whether it is asleep, paused or not: what it said last in its turn has not left it yet. */
+    /** Returns true if the node is asleep, paused or not. Its latest output has then not been sent. */
     boolean isAsleep();
 
-    /** Whether events may be handled right away, without {@link #deliver}. */
+    /** Returns true if an event may be handled directly, without {@link #deliver}. */
     boolean isReady();
 
-    /** Says that it has something to do at the end of this turn. */
+    /** Marks the node as having work at the end of this iteration. */
     void touch();
 
-    /** It threw what nobody expected. */
+    /** Terminates the node at the end of the iteration, after an unexpected exception. */
     void fail(Throwable cause);
 }

@@ -28,14 +28,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's side of a real socket. On a healthy link bytes go straight from the socket to the handler and back; on a
- * faulty one they pass a pipe for each direction, and under a cut the socket is left alone: what the other side sends
- * stays with the kernel.
+ * A node's end of a real socket. On a healthy link, data passes directly between socket and handler. On a faulty link
+ * it goes through one {@link Pipe} per direction. While the link is cut the socket is not read, so the peer's data
+ * stays in the kernel.
  */
 public final class SocketStream extends StreamSide implements TcpConnection.Listener {
     private static final Logger LOG = LazyLogger.of(SocketStream.class);
 
-    /** Bytes that a slow link may have on its way from a client before its socket is read no more. */
+    /** Inbound bytes in flight on a slow link at which reading stops. */
     static final long MAX_INBOUND_BYTES = 1024 * 1024;
 
     private final SocketOwner host;
@@ -47,16 +47,16 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
     private @Nullable TcpConnection connection;
     private @Nullable StreamHandler handler;
     private boolean open = true;
-    /** Whether this side says nothing any more: its machine has lost its power, or it has given the other side up. */
+    /** True after a power loss or timeout. This end then sends nothing. */
     private boolean vanished;
 
     private final Belief belief;
-    /** Of the cluster bus only. */
+    /** Null except on the cluster bus. */
     private final @Nullable WholePackets packets;
 
     private boolean wanted = true;
     private boolean connected;
-    /** How this side connects; null when the other did. */
+    /** Null for an accepted stream. */
     private @Nullable Dial dial;
 
     private SocketStream(
@@ -99,7 +99,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         return stream;
     }
 
-    /** Connects to something outside this world. */
+    /** Connects to an address outside the runtime. */
     public static SocketStream connect(
             SocketOwner host,
             VirtualNetwork network,
@@ -119,7 +119,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         return stream;
     }
 
-    /** Connects for real, once the link is not cut. */
+    /** Opens the socket once the link is not cut. */
     private void dial() {
         if (!open || connection != null || dial == null) {
             return;
@@ -151,7 +151,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         network.watch(out);
     }
 
-    /** The node takes over an accepted stream. */
+    /** Passes an accepted stream to the node. */
     void accept(Net.StreamAcceptor acceptor) {
         if (!open) {
             return;
@@ -165,12 +165,12 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         }
     }
 
-    /** Reads and writes only as the link and the node allow. */
+    /** Enables reading and writing according to the state of the link and the node. */
     @Override
     public void serve() {
         if (connection != null) {
             boolean reads = wanted && !host.standsStill() && !in.isCut() && in.queuedBytes() < MAX_INBOUND_BYTES;
-            // What passes the pipe has left the node: a pause holds it up as little as it holds up a packet.
+            // Data in the pipe has already left the node, so a pause does not delay it.
             boolean writes = !host.standsStill() || !out.isClear() && !host.isAsleep();
             connection.serve(reads, !vanished && writes && !out.isCut());
         }
@@ -274,7 +274,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         return true;
     }
 
-    /** The other side sees a reset, and nothing is left in this machine's kernel. */
+    /** Resets the connection, leaving nothing in the kernel. */
     private void cutOff() {
         open = false;
         if (connection == null) {
@@ -296,10 +296,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         }
     }
 
-    /**
-     * The other side, from whom nothing came for too long, learns of it when it says something over a link that is
-     * whole again.
-     */
+    /** Ends the stream without notifying the peer, which gets a reset when it next sends over a healed link. */
     private void timedOut() {
         if (open && connection != null) {
             vanish();
@@ -342,7 +339,6 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         return naming.meant(told);
     }
 
-    /** Whether the other side is there, as far as is known. */
     public boolean isConnected() {
         return open && connected;
     }
@@ -376,7 +372,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
     @Override
     public void onBytes(byte[] bytes, int lengthBytes) {
         if (vanished || !host.isAlive()) {
-            cutOff(); // the stream is gone: the kernel answers
+            cutOff(); // the stream no longer exists, so answer with a reset
         } else if (packets != null) {
             packets.accept(bytes, lengthBytes, this::come);
         } else {
@@ -466,7 +462,7 @@ public final class SocketStream extends StreamSide implements TcpConnection.List
         host.release(this);
     }
 
-    /** One direction; what befalls one befalls both. */
+    /** The sink of one direction. Link changes and resets affect the whole stream. */
     private abstract class End implements Pipe.Sink {
         @Override
         public void linkChanged() {

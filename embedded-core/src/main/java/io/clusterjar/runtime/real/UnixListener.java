@@ -40,7 +40,7 @@ public final class UnixListener implements Net.Listener, TcpDoor.Guest {
     /**
      * Creates the socket file and accepts connections.
      *
-     * @param clients the network endpoint of those who connect
+     * @param clients the endpoint of the connecting clients
      * @param permissions the mode bits of the file, or 0 to leave them to the umask
      * @throws UncheckedIOException if the socket cannot be opened; the message names the file and the reason
      */

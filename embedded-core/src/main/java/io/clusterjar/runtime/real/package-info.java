@@ -1,6 +1,8 @@
 /**
- * What a live world has of the machine under it: sockets, ports and files. Knows a node as
- * {@link io.clusterjar.runtime.real.SocketOwner}, and nothing of loops and worlds.
+ * Operating system resources for the real-time runtime: sockets ({@link io.clusterjar.runtime.real.SocketDoor},
+ * {@link io.clusterjar.runtime.real.SocketStream}), ports ({@link io.clusterjar.runtime.real.PortChooser}) and files
+ * ({@link io.clusterjar.runtime.real.FileDisk}). Sees a node only as a {@link io.clusterjar.runtime.real.SocketOwner},
+ * and must not depend on event loops or runtimes.
  */
 @NullMarked
 package io.clusterjar.runtime.real;

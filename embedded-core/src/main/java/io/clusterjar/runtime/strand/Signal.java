@@ -4,8 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an event raises and blocking code waits for, in virtual time: bytes that have arrived, a future that is
- * complete. One waits at a time. Used by whoever holds the world's baton.
+ * An auto-reset event for blocking code in virtual time. Supports one waiter. Used only by the thread that has control.
  */
 public final class Signal {
     private final Strands strands;
@@ -16,7 +15,7 @@ public final class Signal {
         this.strands = strands;
     }
 
-    /** Lets who waits go on, now or when he comes. */
+    /** Wakes the current or the next waiter. */
     public void raise() {
         raised = true;
         if (waiting != null) {
@@ -24,16 +23,12 @@ public final class Signal {
         }
     }
 
-    /** Waits until it is raised, and lowers it. */
+    /** Waits for the signal and resets it. */
     public void await() {
         await(Strand.NEVER);
     }
 
-    /**
-     * Waits until it is raised, and lowers it.
-     *
-     * @return whether it was raised within {@code max}
-     */
+    /** Waits for the signal and resets it. Returns false on timeout. */
     public boolean await(Duration max) {
         return await(strands.untilNs(max));
     }

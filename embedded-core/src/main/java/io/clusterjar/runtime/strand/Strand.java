@@ -11,21 +11,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's blocking code in virtual time: a thread of its own that runs only while it holds the world's baton, and
- * gives it back when it waits. So at any moment one thread runs, either the world's or one strand's, and who is next is
- * decided by the loop's order of events.
+ * A simulated thread: a real thread that runs only while it has control, and returns control whenever it waits. Either
+ * the runtime's thread or one simulated thread runs at any time, and the loop's event order decides which is next.
  *
  * <pre>
- *   world    ── turn ──┐ waits            ┌── goes on ── turn ── …
- *                      │ turn.release     │ back.release
- *   strand   (parked)  └── runs ── waits ─┘ (parked)
+ *   runtime ── iteration ──┐ blocked           ┌── iteration ── …
+ *                          │ resumed.release   │ yielded.release
+ *   thread     (parked)    └── runs ── waits ──┘ (parked)
  * </pre>
  *
- * <p>Its methods that wait are called on its own thread; {@link #wake} by whoever holds the baton; the rest by any
- * thread.
+ * <p>{@link #park} is called on this thread, and {@link #wake} by the thread that has control.
  */
 public final class Strand {
-    /** For ever, as a moment. */
     static final long NEVER = Long.MAX_VALUE;
 
     private static final long LOOK_MS = 200;
@@ -33,10 +30,9 @@ public final class Strand {
     private static final List<String> MACHINERY =
             List.of(Strand.class.getName(), Strands.class.getName(), Signal.class.getName());
 
-    /** What a strand does. */
+    /** The code of a simulated thread. An exception becomes the thread's failure. */
     @FunctionalInterface
     public interface Body {
-        /** Does it; what it throws is the strand's failure. */
         void run() throws Exception;
     }
 
@@ -45,9 +41,7 @@ public final class Strand {
         RUNNING,
         PARKED,
         ENDED,
-        /**
-         * It kept the baton and goes on by itself until it meets the world again, or it would not end and stands still.
-         */
+        /** Abandoned, because it did not return control or refused to stop. */
         LOST
     }
 
@@ -58,7 +52,7 @@ public final class Strand {
     private final Semaphore back = new Semaphore(0);
     private volatile State state = State.NEW;
     private volatile boolean ending;
-    /** Whether it has taken its turn: until then it is the machine that is slow. */
+    /** True once the thread has woken. Scheduling delays before that do not count as being stuck. */
     private volatile boolean taken;
 
     private boolean woken;
@@ -72,22 +66,20 @@ public final class Strand {
         thread.setDaemon(true);
     }
 
-    /** Its name. */
     public String name() {
         return name;
     }
 
-    /** Whether its body has come to its end, well or not. */
     public boolean isDone() {
         return state == State.ENDED || state == State.LOST;
     }
 
-    /** What its body threw, once it is done. */
+    /** Returns the exception that ended the body, if any. */
     public Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
 
-    /** Waits until it is done, in virtual time; whether it was within {@code max}. */
+    /** Waits in virtual time for the thread to finish. Returns false on timeout. */
     public boolean join(Duration max) {
         return owner.await(this::isDone, max);
     }
@@ -96,7 +88,7 @@ public final class Strand {
         return thread;
     }
 
-    // ---- on its own thread
+    // ---- called on this thread
 
     private void live(Body body) {
         takeTurn();
@@ -105,7 +97,7 @@ public final class Strand {
                 body.run();
             }
         } catch (StrandEnded e) {
-            state = State.ENDED; // as it was told
+            state = State.ENDED; // stopped on request
         } catch (Throwable e) {
             failure = e;
         } finally {
@@ -121,7 +113,7 @@ public final class Strand {
         taken = true;
     }
 
-    /** Gives the baton back until {@link #wake} or {@code untilNs} of base time. */
+    /** Returns control until {@link #wake} is called or base time reaches {@code untilNs}. */
     void park(long untilNs) {
         refuseWhenEnding();
         woken = false;
@@ -136,8 +128,8 @@ public final class Strand {
     }
 
     /**
-     * Tells it to end. What catches that again and again is told by an exception; what catches this again and again
-     * stands still.
+     * Throws if the thread must stop. Escalates to an exception if the body keeps catching the error, and finally parks
+     * the thread for ever.
      */
     private void refuseWhenEnding() {
         if (ending) {
@@ -152,7 +144,7 @@ public final class Strand {
         }
     }
 
-    /** Gives the baton back for good. Its thread stays, without using the processor, until the JVM ends. */
+    /** Returns control permanently. The thread stays blocked until the JVM exits. */
     private void standStill() {
         state = State.LOST;
         back.release();
@@ -161,9 +153,9 @@ public final class Strand {
         }
     }
 
-    // ---- by whoever holds the baton
+    // ---- called by the thread that has control
 
-    /** Lets it run at the loop's next turn, in the order of events. */
+    /** Schedules the thread for the loop's next iteration. */
     void wake() {
         if (state == State.PARKED && !woken) {
             woken = true;
@@ -178,7 +170,7 @@ public final class Strand {
         }
     }
 
-    /** Hands the baton over and waits for it. On the world's thread. */
+    /** Passes control to this thread and waits for its return. Called on the runtime's thread. */
     void run() {
         if (state == State.NEW) {
             thread.start();
@@ -202,7 +194,7 @@ public final class Strand {
         }
     }
 
-    /** Looks now and then, so that time in which a debugger holds all threads does not count. */
+    /** Counts poll intervals instead of elapsed time, so that a debugger pause does not trigger the timeout. */
     private void awaitBaton() throws InterruptedException {
         long waitedMs = 0;
         long busyMs = 0;
@@ -233,7 +225,7 @@ public final class Strand {
         StrandStuckException stuck = new StrandStuckException(why + ". Stack trace:" + stack());
         state = State.LOST;
         ending = true;
-        owner.running(null); // before it wakes: the world is not its own any more
+        owner.running(null); // before the interrupt, so that the thread can no longer use the runtime
         thread.interrupt();
         owner.ended(this, stuck);
     }
@@ -252,7 +244,7 @@ public final class Strand {
         return out.toString();
     }
 
-    /** Where it waits: the first line of the user's own. */
+    /** Returns the topmost stack frame of user code. */
     public String place() {
         for (StackTraceElement frame : thread.getStackTrace()) {
             String type = frame.getClassName();
@@ -274,7 +266,7 @@ public final class Strand {
                 + ')';
     }
 
-    /** Lets it run to its end: whatever it waits for from now on throws. On the world's thread. */
+    /** Stops the thread by making every wait throw. Called on the runtime's thread. */
     void end() {
         ending = true;
         if (state == State.NEW) {

@@ -1,8 +1,8 @@
 package io.clusterjar.runtime.strand;
 
 /**
- * Ends a strand whose world ends: thrown by whatever it waits for. An error, so that code which handles exceptions lets
- * it through; it has no stack trace, since nobody sees it.
+ * Thrown from a wait to unwind a simulated thread when its runtime closes. It is an {@code Error}, so that {@code catch
+ * (Exception e)} does not swallow it.
  */
 final class StrandEnded extends Error {
     private static final long serialVersionUID = 1;

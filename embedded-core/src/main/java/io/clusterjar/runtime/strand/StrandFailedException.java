@@ -1,6 +1,6 @@
 package io.clusterjar.runtime.strand;
 
-/** A strand's body, or a client's callback, threw {@link #getCause()}, and nobody had asked to hear of it. */
+/** Wraps the failure of a simulated thread or client callback when no failure listener is set. */
 public final class StrandFailedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

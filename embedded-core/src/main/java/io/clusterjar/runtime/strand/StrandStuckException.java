@@ -1,6 +1,6 @@
 package io.clusterjar.runtime.strand;
 
-/** A strand kept its turn for so long that it seems to wait for something outside virtual time. */
+/** Thrown when a simulated thread keeps control for too long, usually because it blocks outside virtual time. */
 public final class StrandStuckException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -5,45 +5,41 @@ import io.clusterjar.net.virtual.Lane;
 import io.clusterjar.time.Timers;
 import java.util.function.BooleanSupplier;
 
-/** The world in virtual time that strands and their clients live in. Used by whoever holds its baton. */
+/** The virtual-time runtime as seen by simulated threads and clients. Used only by the thread that has control. */
 public interface StrandWorld {
-    /** Where its events happen, one after the other. */
     Lane lane();
 
-    /** Base time in nanoseconds since it began. */
+    /** Returns the base time. */
     long nowNs();
 
     /**
-     * Checks that the caller may use it.
+     * Checks that the caller may use the runtime.
      *
-     * @throws IllegalStateException when it is closed, or another thread has its turn
+     * @throws IllegalStateException if it is closed, or another thread has control
      */
     void requireOpen();
 
     /**
-     * Whether its own thread may let time pass now: not from a task or a callback, nor from what looks at the nodes
-     * between two turns.
+     * Returns true if the runtime's thread may advance the clock, which it must not do from a task, callback or
+     * condition.
      */
     boolean mayPass();
 
-    /** Lets time pass on its own thread, until {@code condition} holds; whether it held. */
+    /** Advances by {@code durationNs} or until {@code condition} holds. Returns true if it held. */
     boolean advance(long durationNs, BooleanSupplier condition);
 
-    /** Starts a client's process at an endpoint of the network. */
+    /** Starts a client process at a network endpoint. */
     Host start(String endpoint);
 
-    /** A client's process. */
+    /** The ports of a client process. */
     interface Host {
-        /** Whether it has not ended. */
         boolean isAlive();
 
-        /** The network as it sees it. */
         Net net();
 
-        /** Its timers. */
         Timers timers();
 
-        /** Runs {@code task} at the present moment, after what is due before. */
+        /** Runs {@code task} at the current instant, after the work that is already due. */
         void later(Runnable task);
     }
 }

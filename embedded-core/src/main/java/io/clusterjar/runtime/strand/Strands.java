@@ -12,14 +12,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The strands of one stepped world: plain blocking code that waits in virtual time. Exactly one thread runs at any
- * moment, so strands and nodes may share what they like without locks, and the same seed gives the same order.
+ * The simulated threads of one virtual-time runtime. Exactly one thread runs at a time, so threads and nodes can share
+ * state without locks, and a seed determines their order.
  *
- * <p>What waits here ({@link #sleep}, {@link #await}, {@link Signal}) works on the world's own thread as well, where it
- * lets time pass. Used by whoever holds the baton.
+ * <p>{@link #sleep}, {@link #await} and {@link Signal} also work on the runtime's thread, where they advance the clock.
+ * Used only by the thread that has control.
  */
 public final class Strands {
-    /** How long a strand may keep its turn, in real time, before it is an error. */
+    /** The real time for which a thread may keep control while blocked, and while running. */
     record Patience(long waitingMs, long busyMs) {}
 
     private static final Patience PATIENCE = new Patience(10_000, 120_000);
@@ -32,7 +32,7 @@ public final class Strands {
     private @Nullable RuntimeException failure;
     private volatile @Nullable Strand running;
 
-    /** A condition that a strand waits for. */
+    /** A condition that a thread is waiting for. */
     private static final class Question {
         final Strand strand;
         final BooleanSupplier condition;
@@ -47,7 +47,6 @@ public final class Strands {
         }
     }
 
-    /** The strands of a world. */
     public Strands(StrandWorld world) {
         this.world = world;
     }
@@ -64,9 +63,9 @@ public final class Strands {
         patience = limits;
     }
 
-    // ---- life
+    // ---- lifecycle
 
-    /** Runs {@code body} on a strand of its own, which begins at the present moment, after what is due before. */
+    /** Starts a simulated thread at the current instant, after the work that is already due. */
     public Strand start(String name, Strand.Body body) {
         world.requireOpen();
         Strand strand = new Strand(this, name, body);
@@ -75,21 +74,20 @@ public final class Strands {
         return strand;
     }
 
-    /** The strand that this thread is, or null when it is none of this world's. */
+    /** Returns the calling simulated thread, or null if the caller is not one. */
     public @Nullable Strand current() {
         Strand holder = running;
         return holder != null && holder.thread() == Thread.currentThread() ? holder : null;
     }
 
-    /** Strands that have not come to their end, in the order in which they were started. */
+    /** Returns the unfinished threads in start order. */
     public List<Strand> alive() {
         return strands.stream().filter(strand -> !strand.isDone()).toList();
     }
 
     /**
-     * Says who hears when a strand's body, or a callback of a client, throws: its name and what it threw. Without it
-     * the world's next advance throws {@link StrandFailedException}. It is called on the world's thread, between two
-     * events.
+     * Sets the listener for failures of threads and client callbacks. It is called on the runtime's thread between
+     * events. Without a listener, the next advance throws {@link StrandFailedException}.
      */
     public void onFailure(BiConsumer<String, Throwable> listener) {
         whenFailed = listener;
@@ -106,7 +104,7 @@ public final class Strands {
         }
     }
 
-    /** Something that belongs to no strand failed. */
+    /** Reports a failure that occurred outside any simulated thread. */
     public void failed(String who, Throwable thrown) {
         whenFailed.accept(who, thrown);
     }
@@ -121,12 +119,12 @@ public final class Strands {
         }
     }
 
-    /** Whether something failed that nobody else has heard of. */
+    /** Returns true if there is a failure that no listener has received. */
     public boolean hasFailed() {
         return failure != null;
     }
 
-    /** Throws what nobody else has heard of, once. */
+    /** Throws and clears the pending failure, if any. */
     public void rethrowFailure() {
         RuntimeException thrown = failure;
         if (thrown != null) {
@@ -135,7 +133,7 @@ public final class Strands {
         }
     }
 
-    /** Where the others wait. */
+    /** Returns the code locations of the other threads, by name. */
     Map<String, String> places(Strand but) {
         Map<String, String> places = new LinkedHashMap<>();
         for (Strand strand : strands) {
@@ -146,7 +144,7 @@ public final class Strands {
         return places;
     }
 
-    /** Ends all: what they wait for throws, and their threads are gone when this returns. On the world's thread. */
+    /** Stops all threads by making their waits throw. Called on the runtime's thread. */
     public void endAll() {
         for (Strand strand : new ArrayList<>(strands)) {
             strand.end();
@@ -158,14 +156,12 @@ public final class Strands {
 
     // ---- waiting
 
-    /**
-     * Whether the caller may wait: a strand may, and the world's own thread but from tasks, callbacks and conditions.
-     */
+    /** Returns true on a simulated thread, and on the runtime's thread outside tasks, callbacks and conditions. */
     public boolean mayWait() {
         return current() != null || world.mayPass();
     }
 
-    /** Lets {@code duration} of virtual time pass. */
+    /** Sleeps in virtual time. */
     public void sleep(Duration duration) {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("duration=" + Durations.format(duration) + " must not be negative");
@@ -179,8 +175,8 @@ public final class Strands {
     }
 
     /**
-     * Lets time pass until {@code condition} holds, which is looked at whenever something has happened; whether it held
-     * within {@code max}.
+     * Waits in virtual time until {@code condition} holds. It is evaluated after each iteration. Returns false on
+     * timeout.
      */
     public boolean await(BooleanSupplier condition, Duration max) {
         return await(condition, untilNs(max));
@@ -214,7 +210,7 @@ public final class Strands {
         return question.held || condition.getAsBoolean();
     }
 
-    /** Looks at what strands wait for. Between two turns. */
+    /** Re-evaluates the conditions that threads are waiting for. Called between iterations. */
     public void lookAgain() {
         for (int i = 0; i < questions.size(); i++) {
             Question question = questions.get(i);
@@ -236,7 +232,6 @@ public final class Strands {
         return untilNs < 0 ? Strand.NEVER : untilNs;
     }
 
-    /** Something to wait for that is raised by an event. */
     public Signal signal() {
         return new Signal(this);
     }

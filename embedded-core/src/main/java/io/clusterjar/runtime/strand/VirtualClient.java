@@ -8,8 +8,8 @@ import io.clusterjar.time.Timers;
 import java.net.Socket;
 
 /**
- * A client's process in a stepped world: it stands at the endpoint {@code client:name}, where faults find it, and opens
- * streams or sockets to the nodes over the virtual network. Used by whoever holds the world's baton.
+ * A client process in virtual time. It connects to nodes over the virtual network from the endpoint
+ * {@code client:name}, which faults can target. Used only by the thread that has control.
  */
 public final class VirtualClient {
     private static final String PREFIX = "client:";
@@ -19,11 +19,6 @@ public final class VirtualClient {
     private final String name;
     private StrandWorld.Host process;
 
-    /**
-     * A client that stands where its name says.
-     *
-     * @param strands those of the same world
-     */
     public VirtualClient(StrandWorld world, Strands strands, String name) {
         this.world = world;
         this.strands = strands;
@@ -31,49 +26,43 @@ public final class VirtualClient {
         this.process = world.start(PREFIX + name);
     }
 
-    /** Its name. */
     public String name() {
         return name;
     }
 
-    /** The name that faults know it by. */
     public String endpoint() {
         return PREFIX + name;
     }
 
-    /** What waits in the world's time. */
     public Strands strands() {
         return strands;
     }
 
-    /** Base time in nanoseconds since the world began. */
+    /** Returns the base time. */
     public long nowNs() {
         return world.nowNs();
     }
 
-    /** Timers of the process. */
     public Timers timers() {
         return process().timers();
     }
 
-    /**
-     * Opens a stream to a node. The handler is called in the order of the world's events, never from inside a call.
-     */
+    /** Opens a stream to a node. The handler is called in event order, never inside this call. */
     public Stream connect(Address to, StreamHandler handler) {
         return process().net().connect(Door.ofClients(to), handler);
     }
 
-    /** Runs {@code task} at the present moment, after what is due before. */
+    /** Runs {@code task} at the current instant, after the work that is already due. */
     public void later(Runnable task) {
         process().later(task);
     }
 
-    /** A socket for blocking code, not connected yet: see {@link VirtualSocket}. */
+    /** Returns an unconnected {@link VirtualSocket} for blocking code. */
     public Socket socket() {
         return VirtualSocket.of(this);
     }
 
-    /** The process; a new one when the last has ended. */
+    /** Returns the process, restarting it if it has died. */
     private StrandWorld.Host process() {
         world.requireOpen();
         if (!process.isAlive()) {

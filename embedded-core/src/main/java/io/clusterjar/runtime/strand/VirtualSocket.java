@@ -4,9 +4,9 @@ import java.net.Socket;
 import java.net.SocketException;
 
 /**
- * A socket over a stream of the virtual network, for client libraries that want one. Connecting and reading wait in
- * virtual time, {@code SO_TIMEOUT} included; faults look as they do on a real one: refused, reset, or silence. For
- * strands and the world's own thread.
+ * A {@link Socket} on the virtual network, for blocking client libraries. Connects, reads and {@code SO_TIMEOUT} use
+ * virtual time, and faults cause the same exceptions as on a real socket. Used by simulated threads or the runtime's
+ * thread.
  */
 final class VirtualSocket extends Socket {
     private VirtualSocket(VirtualSocketImpl impl) throws SocketException {

@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link VirtualSocket} does. Bytes that arrive are kept until they are read; bytes that are written leave in
- * the same turn, and writing never waits, however slow the link is.
+ * The implementation of {@link VirtualSocket}. Received data is buffered until it is read. Writes never block, however
+ * slow the link is.
  */
 final class VirtualSocketImpl extends SocketImpl {
     private static final int FIRST_BUFFER_BYTES = 1024;
@@ -34,7 +34,7 @@ final class VirtualSocketImpl extends SocketImpl {
     private @Nullable Stream stream;
     private boolean open;
     private @Nullable CloseCause ended;
-    /** Whether the kernel has told what ended the connection, which it does once. */
+    /** True once the socket error has been reported. Like the kernel, this class reports it only once. */
     private boolean told;
 
     private boolean closed;
@@ -88,11 +88,11 @@ final class VirtualSocketImpl extends SocketImpl {
         end += length;
     }
 
-    // ---- life
+    // ---- lifecycle
 
     @Override
     protected void create(boolean isStream) {
-        // A stream is made when it connects.
+        // The stream is created by connect.
     }
 
     @Override
@@ -145,7 +145,7 @@ final class VirtualSocketImpl extends SocketImpl {
             closed = true;
             Stream made = stream;
             if (made != null && Integer.valueOf(0).equals(options.get(SO_LINGER))) {
-                made.reset(); // as Jedis wants it: what is not acknowledged is not sent again
+                made.reset(); // Jedis sets this option; unacknowledged data is not retransmitted
             } else if (made != null) {
                 made.close();
             }
@@ -161,8 +161,7 @@ final class VirtualSocketImpl extends SocketImpl {
 
     @Override
     protected void shutdownOutput() throws IOException {
-        // The virtual network closes both ways at once; what is on its way to this side is still read by nobody who
-        // shuts down.
+        // The virtual network has no half-close, so inbound data in flight is lost.
         outputShut = true;
         connected().close();
         ended = ended == null ? CloseCause.END_OF_STREAM : ended;
@@ -180,7 +179,7 @@ final class VirtualSocketImpl extends SocketImpl {
         return made;
     }
 
-    // ---- bytes
+    // ---- I/O
 
     private int read(byte[] into, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, into.length);
@@ -224,7 +223,7 @@ final class VirtualSocketImpl extends SocketImpl {
             boolean first = !told;
             told = true;
             if (first && ended == CloseCause.END_OF_STREAM) {
-                return; // the kernel takes it, and learns from the answer that nobody wants it
+                return; // the first write after the peer's close succeeds, as in TCP
             }
             throw new SocketException(first ? text(ended) : "Broken pipe");
         }
@@ -288,7 +287,7 @@ final class VirtualSocketImpl extends SocketImpl {
         };
     }
 
-    // ---- options: kept, and of effect only where time is concerned
+    // ---- options: only SO_TIMEOUT, SO_KEEPALIVE and SO_LINGER have an effect
 
     @Override
     public void setOption(int option, Object value) {
@@ -326,11 +325,11 @@ final class VirtualSocketImpl extends SocketImpl {
         };
     }
 
-    // ---- what a client's socket does not do
+    // ---- unsupported operations
 
     @Override
     protected void bind(InetAddress host, int atPort) {
-        // Its address is given by the virtual network.
+        // The virtual network assigns the local address.
     }
 
     @Override

@@ -1,6 +1,8 @@
 /**
- * Blocking code in virtual time: threads of which one runs at a time, what they wait for, and the sockets that they
- * use. Knows the world that they live in by {@link io.clusterjar.runtime.strand.StrandWorld} only.
+ * Runs blocking code in virtual time. {@link io.clusterjar.runtime.strand.Strands} schedules simulated threads
+ * ({@link io.clusterjar.runtime.strand.Strand}) one at a time, and {@link io.clusterjar.runtime.strand.VirtualClient}
+ * gives them sockets on the virtual network. Depends on the runtime only through
+ * {@link io.clusterjar.runtime.strand.StrandWorld}.
  */
 @NullMarked
 package io.clusterjar.runtime.strand;

@@ -3,13 +3,13 @@ package io.clusterjar.runtime.tls;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Another thread than the node's, for what takes long. */
+/** Runs slow work off the node's thread. */
 @FunctionalInterface
 public interface Aside {
     /**
-     * Runs {@code work} there. Returns at once.
+     * Starts {@code work} and returns immediately.
      *
-     * @param whenDone hears on the node's loop what {@code work} threw, or null; not when the node has ended
+     * @param whenDone called on the node's loop with the failure or null, unless the node has died
      */
     void run(Runnable work, Consumer<@Nullable Throwable> whenDone);
 }

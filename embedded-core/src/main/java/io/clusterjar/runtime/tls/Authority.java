@@ -24,15 +24,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Vouches for whom it is asked to, for a few years: who signs the certificates of a test. A JVM can read certificates
- * and cannot write them, and the tool that can takes a process; so this writes what RFC 5280 wants, and no more. Keys
- * are of the curve P-256, which are made in a millisecond.
+ * A certificate authority for tests. The JDK has no API to create certificates and {@code keytool} needs a process, so
+ * this class writes the minimum that RFC 5280 requires. It uses P-256 keys, which take about a millisecond to generate.
  */
 public final class Authority {
     private static final String CURVE = "secp256r1";
     private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.id("1.2.840.10045.4.3.2"));
     private static final Duration PAST = Duration.ofDays(1);
-    /** Some systems take none that live longer. */
+    /** Some systems reject certificates with a longer lifetime. */
     private static final Duration FUTURE = Duration.ofDays(800);
 
     private static final Pattern IP = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
@@ -45,12 +44,12 @@ public final class Authority {
     private final X509Certificate certificate;
     private int issued;
 
-    /** A new one, whom nobody trusts yet. */
+    /** Creates a root CA. */
     public Authority(String name) {
         this(name, null);
     }
 
-    /** A new one for whom another vouches; null for none. */
+    /** Creates an intermediate CA, or a root CA if {@code parent} is null. */
     Authority(String name, @Nullable Authority above) {
         this.name = name;
         try {
@@ -61,28 +60,27 @@ public final class Authority {
             certificate = signer.certificate(
                     name,
                     keys.getPublic(),
-                    extension("2.5.29.19", true, Der.sequence(Der.yes())), // it is an authority
-                    extension("2.5.29.15", true, Der.bits(1, (byte) 0x06))); // signs certificates and revocations
+                    extension("2.5.29.19", true, Der.sequence(Der.yes())), // basicConstraints: CA
+                    extension("2.5.29.15", true, Der.bits(1, (byte) 0x06))); // keyUsage: keyCertSign, cRLSign
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("Cannot generate certificates on this JVM: " + e, e);
         }
     }
 
-    /** Its certificate, for those who are to trust it. */
     public X509Certificate certificate() {
         return certificate;
     }
 
     /**
-     * Vouches for somebody new, who may serve and be a client.
+     * Issues a key and a certificate for both server and client authentication.
      *
-     * @param hosts the names and addresses that it is found under; none for somebody who is only a client
+     * @param hosts the subject alternative names; empty for a client
      */
     public Credentials issue(String subject, Collection<String> hosts) {
         try {
             KeyPair pair = generator.generateKeyPair();
             List<byte[]> extensions = new ArrayList<>();
-            extensions.add(extension("2.5.29.15", true, Der.bits(7, (byte) 0x80))); // signs what it says
+            extensions.add(extension("2.5.29.15", true, Der.bits(7, (byte) 0x80))); // keyUsage: digitalSignature
             extensions.add(extension(
                     "2.5.29.37", false, Der.sequence(Der.id("1.3.6.1.5.5.7.3.1"), Der.id("1.3.6.1.5.5.7.3.2"))));
             if (!hosts.isEmpty()) {
@@ -110,7 +108,7 @@ public final class Authority {
 
     private X509Certificate certificate(String subject, PublicKey key, byte[]... extensions)
             throws GeneralSecurityException {
-        Instant now = Instant.now(); // clients judge it by the real date, whatever the nodes' clocks say
+        Instant now = Instant.now(); // clients validate against the real date, not the cluster clock
         byte[][] all = Arrays.copyOf(extensions, extensions.length + 2);
         all[extensions.length] = extension("2.5.29.14", false, Der.octets(keyId(key)));
         all[extensions.length + 1] =

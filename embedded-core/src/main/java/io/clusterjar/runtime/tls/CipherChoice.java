@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Ciphers as OpenSSL names and chooses them, among those that this JVM has: names, words that several have
- * ({@code ECDHE+AESGCM}), {@code DEFAULT}, and all of these with {@code !} before them.
+ * Selects the JVM's cipher suites from an OpenSSL cipher list. Supports names, keywords such as {@code ECDHE+AESGCM}
+ * and {@code DEFAULT}, and exclusion with {@code !}.
  */
 final class CipherChoice {
     private static final Pattern BETWEEN = Pattern.compile("[:, ]+");
@@ -23,9 +23,9 @@ final class CipherChoice {
     }
 
     /**
-     * Those for TLS 1.2 and older.
+     * Selects suites for TLS 1.2 and older.
      *
-     * @throws IllegalArgumentException when nothing is left
+     * @throws IllegalArgumentException if none matches
      */
     List<String> older(String wanted) {
         Set<String> chosen = new LinkedHashSet<>();
@@ -45,9 +45,9 @@ final class CipherChoice {
     }
 
     /**
-     * Those for TLS 1.3.
+     * Selects suites for TLS 1.3.
      *
-     * @throws IllegalArgumentException when one is not there
+     * @throws IllegalArgumentException if one is unknown
      */
     List<String> newer(String wanted) {
         List<String> chosen = new ArrayList<>();
@@ -60,7 +60,7 @@ final class CipherChoice {
         return chosen;
     }
 
-    /** All that are for TLS 1.3, or all others. */
+    /** Returns all TLS 1.3 suites, or all others. */
     List<String> all(boolean newer) {
         return available.stream().filter(suite -> newer != suite.contains(WITH)).toList();
     }
@@ -72,7 +72,7 @@ final class CipherChoice {
             return true;
         }
         if (upper.contains("-") || upper.contains("_")) {
-            return false; // the whole name of another
+            return false; // the full name of a different suite
         }
         List<String> parts = List.of(name.split("-"));
         for (String part : upper.split("\\+")) {
@@ -86,7 +86,7 @@ final class CipherChoice {
         return true;
     }
 
-    /** {@code TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256} is {@code ECDHE-RSA-AES128-GCM-SHA256} there. */
+    /** Converts a name such as {@code TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256} to {@code ECDHE-RSA-AES128-GCM-SHA256}. */
     private static String openSslName(String suite) {
         int with = suite.indexOf(WITH);
         if (with < 0) {

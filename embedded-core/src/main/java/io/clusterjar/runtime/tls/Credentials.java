@@ -24,13 +24,11 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who somebody is: a private key, and the certificate of it, followed by those that vouch for it.
+ * A private key and its certificate chain.
  *
- * @param key never shown
- * @param chain at least one
+ * @param chain the leaf certificate, followed by any issuers
  */
 public record Credentials(PrivateKey key, List<X509Certificate> chain) {
-    /** Reads them from the files of a node. */
     static Credentials read(KeyFiles files) throws IOException, GeneralSecurityException {
         List<X509Certificate> chain =
                 reading(files.certificate(), () -> Pem.certificates(Path.of(files.certificate())));
@@ -43,8 +41,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /**
-     * The same, followed by those of {@code known} that vouch for it, up to the root: where somebody has his
-     * certificate alone, OpenSSL looks for the others among those whom he believes.
+     * Completes a lone leaf certificate with its issuers from {@code candidates}, as OpenSSL does from its trust store.
      */
     Credentials vouchedForBy(Collection<X509Certificate> known) {
         if (chain.size() > 1) {
@@ -52,7 +49,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         }
         List<X509Certificate> all = new ArrayList<>(chain);
         X509Certificate next = issuer(all.get(0), known);
-        while (next != null && !all.contains(next)) { // a root vouches for itself
+        while (next != null && !all.contains(next)) { // a root is its own issuer
             all.add(next);
             next = issuer(next, known);
         }
@@ -91,11 +88,11 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
             issued.verify(issuer.getPublicKey());
             return true;
         } catch (GeneralSecurityException e) {
-            return false; // another of the same name
+            return false; // a different issuer with the same name
         }
     }
 
-    /** What the one has signed, the other can tell; of kinds that nobody has, only the kind is looked at. */
+    /** Checks the pair with a test signature. For uncommon algorithms, compares only the algorithm names. */
     private static boolean areOfEachOther(PublicKey shown, PrivateKey key) throws GeneralSecurityException {
         if (!key.getAlgorithm().equals(shown.getAlgorithm())) {
             return false;
@@ -117,12 +114,11 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         return signature.verify(signed);
     }
 
-    /** Something that is done with a file. */
     interface Reading<T> {
         T read() throws IOException, GeneralSecurityException;
     }
 
-    /** A failure names the file. */
+    /** Runs {@code reader} and adds the file name to any failure. */
     static <T> T reading(String file, Reading<T> reading) throws IOException, GeneralSecurityException {
         try {
             return reading.read();
@@ -131,7 +127,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         }
     }
 
-    /** A context for who has these credentials and believes those for whom {@code trusted} vouch. */
+    /** Returns a context that presents these credentials and trusts the given CAs. */
     public SSLContext context(Collection<X509Certificate> trusted) {
         return context(new KeyManager[] {new Shown(this)}, trusted);
     }
@@ -169,7 +165,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
         return chain.get(0).getSubjectX500Principal().toString();
     }
 
-    /** Shows them to whoever can read keys of their kind. */
+    /** Presents the credentials to any peer that supports their key algorithm. */
     private static final class Shown extends X509ExtendedKeyManager {
         private static final String ALIAS = "own";
 
@@ -181,7 +177,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
             algorithm = own.key.getAlgorithm();
         }
 
-        /** Types are named after keys, some with the key of who signed it behind: {@code EC_RSA}. */
+        /** Matches a key type, which may have the signer's algorithm as a suffix, as in {@code EC_RSA}. */
         private @Nullable String choose(String... types) {
             for (String type : types) {
                 if (type.equals(algorithm) || type.startsWith(algorithm + "_")) {

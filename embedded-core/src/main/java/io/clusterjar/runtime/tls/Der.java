@@ -10,8 +10,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few forms of ASN.1's DER that certificates and keys are written in: a tag, a length, and what is within. Each
- * method gives a whole element.
+ * The subset of ASN.1 DER that certificates and keys need. Each encoding method returns a complete tag-length-value
+ * element.
  */
 final class Der {
     static final int INTEGER = 0x02;
@@ -71,14 +71,14 @@ final class Der {
         return element(UTF8_STRING, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A time before 2050. */
+    /** Encodes a UTCTime, which is valid until 2049. */
     static byte[] time(Instant time) {
         OffsetDateTime at = time.atOffset(ZoneOffset.UTC);
         int[] numbers = {
             at.getYear() % 100, at.getMonthValue(), at.getDayOfMonth(), at.getHour(), at.getMinute(), at.getSecond()
         };
         byte[] text = new byte[numbers.length * 2 + 1];
-        for (int i = 0; i < numbers.length; i++) { // a formatter takes longer to load than all the rest
+        for (int i = 0; i < numbers.length; i++) { // avoids the class loading cost of a formatter
             text[2 * i] = (byte) ('0' + numbers[i] / 10);
             text[2 * i + 1] = (byte) ('0' + numbers[i] % 10);
         }
@@ -90,17 +90,17 @@ final class Der {
         return element(OCTET_STRING, bytes);
     }
 
-    /** Whole bytes as a string of bits, of which the last {@code unused} say nothing. */
+    /** Encodes a bit string whose last {@code unused} bits are padding. */
     static byte[] bits(int unused, byte... bytes) {
         return element(BIT_STRING, new byte[] {(byte) unused}, bytes);
     }
 
-    /** A field that its place names. */
+    /** Encodes a context-specific field. */
     static byte[] field(int number, boolean constructed, byte[] content) {
         return element(CONTEXT | (constructed ? CONSTRUCTED : 0) | number, content);
     }
 
-    /** An object identifier, as in {@code 2.5.29.17}. */
+    /** Encodes an object identifier, such as {@code 2.5.29.17}. */
     static byte[] id(String dotted) {
         String[] numbers = dotted.split("\\.");
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -122,9 +122,9 @@ final class Der {
     // ---- reading
 
     /**
-     * The content of the element with that tag, the first within {@code content}; null when there is none.
+     * Returns the value of the first element in {@code content} with this tag, or null.
      *
-     * @throws IllegalArgumentException when this is no DER
+     * @throws IllegalArgumentException if the data is truncated
      */
     static byte @Nullable [] find(byte[] content, int tag) {
         int at = 0;

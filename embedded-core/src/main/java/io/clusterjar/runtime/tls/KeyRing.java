@@ -17,14 +17,14 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Certificates and keys that are made for one deployment and thrown away with it: of an authority, of the nodes and of
- * their clients. They are files in a directory that only this user can read. Any thread.
+ * The CA, server and client certificates generated for one deployment. They are stored in a temporary directory that
+ * only the current user can read, and deleted with the deployment. Thread-safe.
  *
  * <p>A key ring for {@link UserCertificates} refers to the user's files where clients can use them as they are, and
  * never deletes those.
  */
 public final class KeyRing {
-    /** The password of key stores: some readers want one. */
+    /** The password of the key stores, because some readers require one. */
     public static final String STORE_PASSWORD = "clusterjar";
 
     private final Path directory;
@@ -75,10 +75,10 @@ public final class KeyRing {
     }
 
     /**
-     * Makes all anew.
+     * Generates new certificates and keys.
      *
-     * @param hosts the names and addresses under which clients find the nodes
-     * @throws UncheckedIOException when the system has no room for temporary files
+     * @param hosts the names and addresses at which clients reach the nodes
+     * @throws UncheckedIOException if the files cannot be written
      */
     public static KeyRing make(Collection<String> hosts) {
         Authority authority = new Authority("clusterjar authority");
@@ -97,7 +97,7 @@ public final class KeyRing {
         }
     }
 
-    /** Also where the JVM ends by a signal; the directory was named first and goes last. */
+    /** Covers termination by a signal. Deletion runs in reverse order, so the directory goes last. */
     private static Path deletedAtExit(Path file) {
         file.toFile().deleteOnExit();
         return file;
@@ -107,27 +107,22 @@ public final class KeyRing {
         Files.write(deletedAtExit(file), text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The certificate of the authority. */
     public Path authorityFile() {
         return authorityFile;
     }
 
-    /** The certificate of the nodes. */
     public Path serverFile() {
         return directory.resolve("node.crt");
     }
 
-    /** The key of the nodes. */
     public Path serverKeyFile() {
         return directory.resolve("node.key");
     }
 
-    /** The certificate of clients. */
     public Path clientFile() {
         return clientFile;
     }
 
-    /** The key of clients. */
     public Path clientKeyFile() {
         return clientKeyFile;
     }
@@ -137,7 +132,7 @@ public final class KeyRing {
         return client != null;
     }
 
-    /** A store with the authority's certificate, written when it is first asked for. */
+    /** Returns a PKCS12 store with the CA certificates, written on first use. */
     public Path trustStore() {
         return store("truststore.p12", store -> {
             for (int i = 0; i < trusted.size(); i++) {
@@ -146,7 +141,7 @@ public final class KeyRing {
         });
     }
 
-    /** A store with the clients' certificate and key, written when it is first asked for. */
+    /** Returns a PKCS12 store with the client certificate and key, written on first use. */
     public Path keyStore() {
         return store("keystore.p12", store -> {
             if (client != null) {
@@ -160,7 +155,7 @@ public final class KeyRing {
         void fill(KeyStore store) throws GeneralSecurityException;
     }
 
-    /** It is there when it is whole. */
+    /** Writes a store atomically, unless it exists. */
     private synchronized Path store(String name, Filling filling) {
         Path file = directory.resolve(name);
         if (Files.exists(file)) {
@@ -182,12 +177,12 @@ public final class KeyRing {
         }
     }
 
-    /** What a client in this JVM connects with: it believes the nodes, and shows the clients' certificate. */
+    /** Returns a context that trusts the nodes and presents the client certificate. */
     public SSLContext clientContext() {
         return client == null ? Credentials.anonymousContext(trusted) : client.context(trusted);
     }
 
-    /** Deletes the files, if nobody has; when it returns they are gone. */
+    /** Deletes the temporary files. Idempotent. */
     public synchronized void delete() {
         if (!Files.exists(directory)) {
             return;

@@ -9,7 +9,6 @@ public final class LazyKeyRing {
     private @Nullable KeyRing ring;
     private boolean deleted;
 
-    /** Holds a key ring that exists already. */
     public LazyKeyRing(KeyRing ring) {
         this.source = () -> ring;
         this.ring = ring;

@@ -25,7 +25,7 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** Certificates and private keys in files of the form PEM, as OpenSSL and Redis have them. */
+/** Reads and writes certificates and private keys in PEM format. */
 public final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----", Pattern.DOTALL);
@@ -35,20 +35,18 @@ public final class Pem {
     private static final String ELLIPTIC = "1.2.840.10045.2.1";
     private static final int CURVE_FIELD = 0xA0;
 
-    /** What a key can be; the file does not say it in words. */
+    /** The algorithms to try, because a PKCS#8 label does not name one. */
     private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA", "RSASSA-PSS", "DSA");
 
     private Pem() {}
 
-    /** A block of a file: what it is, and its bytes. */
     private record Block(String label, byte[] bytes) {}
 
-    /** A certificate as text. */
     static String text(X509Certificate certificate) throws GeneralSecurityException {
         return text(CERTIFICATE, certificate.getEncoded());
     }
 
-    /** A private key as text, not encrypted. */
+    /** Encodes an unencrypted private key. */
     static String text(Key key) {
         return text(KEY, key.getEncoded());
     }
@@ -58,7 +56,7 @@ public final class Pem {
         return "-----BEGIN " + label + "-----\n" + base64 + "\n-----END " + label + "-----\n";
     }
 
-    /** All certificates of a file; at least one. */
+    /** Reads all certificates of a file, which must contain at least one. */
     static List<X509Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> found = new ArrayList<>();
@@ -73,12 +71,12 @@ public final class Pem {
         return found;
     }
 
-    /** Whether there is a certificate in it: a directory holds other files as well. */
+    /** Returns true if the file contains a certificate. A CA directory may also hold other files. */
     static boolean hasCertificate(Path file) throws IOException {
         return blocks(file).stream().anyMatch(block -> block.label.endsWith(CERTIFICATE));
     }
 
-    /** The first private key of a file. */
+    /** Reads the first private key of a file. */
     static PrivateKey key(Path file, String password) throws IOException, GeneralSecurityException {
         for (Block block : blocks(file)) {
             switch (block.label) {
@@ -105,7 +103,7 @@ public final class Pem {
         throw new IOException("the file contains no readable private key. Convert it with `openssl pkcs8 -topk8`");
     }
 
-    /** An older form of a key within the one that all keys have today. */
+    /** Wraps a PKCS#1 or SEC1 key in PKCS#8. */
     private static byte[] wrapped(byte[] algorithm, byte[] key) {
         return Der.sequence(Der.integer(BigInteger.ZERO), algorithm, Der.octets(key));
     }
@@ -113,7 +111,7 @@ public final class Pem {
     private static byte[] decrypted(byte[] bytes, String password) throws IOException, GeneralSecurityException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);
         String named = info.getAlgName();
-        // The second version of the standard says in its parameters what it is.
+        // PBES2 names the actual algorithm in its parameters.
         String algorithm = named.equals("PBES2") || named.equals("1.2.840.113549.1.5.13")
                 ? String.valueOf(info.getAlgParameters())
                 : named;
@@ -130,7 +128,7 @@ public final class Pem {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(spec);
             } catch (InvalidKeySpecException e) {
-                failure.addSuppressed(e); // of another kind
+                failure.addSuppressed(e); // try the next algorithm
             }
         }
         throw failure;

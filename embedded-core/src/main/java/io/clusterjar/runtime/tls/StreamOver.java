@@ -6,7 +6,7 @@ import io.clusterjar.net.StreamPlane;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A stream over another one, which leads where that does. */
+/** A stream that forwards addressing and socket options to an underlying stream. */
 abstract class StreamOver implements Stream {
     private @Nullable Stream beneath;
 

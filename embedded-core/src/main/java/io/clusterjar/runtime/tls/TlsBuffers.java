@@ -3,11 +3,11 @@ package io.clusterjar.runtime.tls;
 import java.nio.ByteBuffer;
 
 /**
- * The buffers that all streams of a node share, so that one with nothing to say holds none. What is in them is used up
- * before anything else happens on the loop.
+ * Scratch buffers shared by all TLS streams of a node, so that an idle stream holds none. Their content must be
+ * consumed before the loop runs anything else.
  */
 final class TlsBuffers {
-    /** A record with 16 KB of content, and what is around it; some senders are allowed more. */
+    /** A 16 KB record plus overhead. The buffers grow for peers that send more. */
     private static final int RECORD_BYTES = 17 * 1024;
 
     private ByteBuffer incoming = ByteBuffer.allocate(0);
@@ -15,7 +15,7 @@ final class TlsBuffers {
     private final ByteBuffer content = ByteBuffer.allocate(RECORD_BYTES);
     private ByteBuffer encrypted = ByteBuffer.allocate(RECORD_BYTES);
 
-    /** These bytes to be read. A loop reads all its sockets into one array, of which nothing is made anew. */
+    /** Wraps received bytes. Reuses the wrapper, because a loop reads all sockets into one array. */
     ByteBuffer reading(byte[] bytes, int offset, int length) {
         if (incoming.array() != bytes) {
             incoming = ByteBuffer.wrap(bytes);
@@ -24,33 +24,31 @@ final class TlsBuffers {
         return incoming.position(offset).limit(offset + length);
     }
 
-    /** Empty, for what is decrypted. */
+    /** Returns the cleared buffer for decrypted data. */
     ByteBuffer plain() {
         return plain.clear();
     }
 
-    /** Empty and larger. */
     ByteBuffer largerPlain() {
         plain = ByteBuffer.allocate(plain.capacity() * 2);
         return plain;
     }
 
-    /** Empty, for what is to be encrypted: as much as one record holds. */
+    /** Returns the cleared buffer for one record of data to encrypt. */
     ByteBuffer content() {
         return content.clear();
     }
 
-    /** Empty, for what is encrypted. */
+    /** Returns the cleared buffer for encrypted data. */
     ByteBuffer encrypted() {
         return encrypted.clear();
     }
 
-    /** Whether nothing was encrypted the last time. */
+    /** Returns true if the last wrap produced no output. */
     boolean saidNothing() {
         return encrypted.position() == 0;
     }
 
-    /** Empty and larger. */
     ByteBuffer largerEncrypted() {
         encrypted = ByteBuffer.allocate(encrypted.capacity() * 2);
         return encrypted;

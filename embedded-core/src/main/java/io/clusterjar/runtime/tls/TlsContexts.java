@@ -19,8 +19,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * What settings come to, once all files are read. Never changed; nodes of the same settings may share it, and any thread
- * may use it.
+ * The SSL contexts loaded from a node's TLS settings. Immutable, so nodes with equal settings can share an instance.
  */
 public final class TlsContexts {
     private static final String PROTOCOLS = "TLSv1.2 TLSv1.3";
@@ -35,7 +34,7 @@ public final class TlsContexts {
     /**
      * Reads the files.
      *
-     * @throws IllegalArgumentException when something is missing or wrong, in Redis' words where it has some
+     * @throws IllegalArgumentException if the settings or files are invalid, with Redis' message where there is one
      */
     public TlsContexts(TlsSettings settings) {
         this.settings = settings;
@@ -58,12 +57,12 @@ public final class TlsContexts {
         parameters = parameters(settings, accepting.getSupportedSSLParameters(), accepting.getDefaultSSLParameters());
     }
 
-    /** Whether these settings would come to the same: nobody has written to the files since. */
+    /** Returns true if the settings are equal and their files have not been modified since loading. */
     public boolean areOf(TlsSettings wanted) {
         try {
             return settings.equals(wanted) && stamps.equals(stamps(wanted));
         } catch (IOException e) {
-            return false; // whoever reads them now is told what is wrong
+            return false; // reloading reports the error
         }
     }
 
@@ -112,7 +111,7 @@ public final class TlsContexts {
         return all;
     }
 
-    /** One that is not there has nobody in it, as with OpenSSL, which looks only when it is asked for somebody. */
+    /** Reads a CA directory. A missing one counts as empty, as in OpenSSL, which reads it lazily. */
     private static List<X509Certificate> inDirectory(String directory) throws IOException, GeneralSecurityException {
         List<X509Certificate> all = new ArrayList<>();
         if (!Files.isDirectory(Path.of(directory))) {

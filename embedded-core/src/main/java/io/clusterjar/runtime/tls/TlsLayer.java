@@ -6,23 +6,19 @@ import io.clusterjar.net.Stream;
 import io.clusterjar.net.StreamHandler;
 import java.util.function.Function;
 
-/** Lays TLS over a node's streams. Used on the node's loop. */
+/** Wraps a node's streams in TLS. Confined to the node's loop. */
 public final class TlsLayer {
     private final TlsContexts contexts;
     private final TlsBuffers buffers = new TlsBuffers();
     private final Aside aside;
 
-    /**
-     * A layer as {@code contexts} want it.
-     *
-     * @param aside where the long sums of a handshake are done
-     */
+    /** Creates a layer that runs handshake computations on {@code executor}. */
     public TlsLayer(TlsContexts contexts, Aside aside) {
         this.contexts = contexts;
         this.aside = aside;
     }
 
-    /** Lays TLS over a stream that somebody else has opened; {@code acceptor} decides who handles what comes. */
+    /** Wraps an accepted stream, and returns the handler for the underlying stream. */
     public StreamHandler accept(Stream stream, Net.StreamAcceptor acceptor) {
         TlsStream secured = new TlsStream(contexts.engineToAccept(), buffers, aside);
         secured.over(stream);
@@ -31,9 +27,9 @@ public final class TlsLayer {
     }
 
     /**
-     * Lays TLS over a stream that this side opens.
+     * Opens a TLS stream.
      *
-     * @param opening opens the stream beneath, which the given handler hears
+     * @param opening opens the underlying stream with the given handler
      */
     public Stream connect(Address to, StreamHandler handler, Function<StreamHandler, Stream> opening) {
         TlsStream secured = new TlsStream(contexts.engineToConnect(to.host(), to.port()), buffers, aside);

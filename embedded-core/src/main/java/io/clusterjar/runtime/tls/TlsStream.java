@@ -18,17 +18,16 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream over another one, whose bytes nobody can read who carries them. It hears the one beneath, and its own handler
- * hears it: whoever uses it sees no difference. Used on the node's loop.
+ * A stream that encrypts an underlying stream, and is also that stream's handler. Confined to the node's loop.
  *
- * <p>While the keys of a handshake are worked out elsewhere, the engine belongs to who does that: what comes and what is
- * written meanwhile waits, and so does the end of the stream.
+ * <p>While the handshake's delegated tasks run, a background thread owns the engine. Input, output and the end of the
+ * stream are deferred until they finish.
  */
 final class TlsStream extends StreamOver implements StreamHandler {
     private static final Logger LOG = LazyLogger.of(TlsStream.class);
-    /** What one record holds. */
+    /** The maximum plaintext of one record. */
     private static final int RECORD_CONTENT_BYTES = 16 * 1024;
-    /** The protocol that has other messages than content after its handshake. */
+    /** The only protocol with legitimate post-handshake messages. In older ones they mean renegotiation. */
     private static final String NEWEST = "TLSv1.3";
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -38,18 +37,17 @@ final class TlsStream extends StreamOver implements StreamHandler {
     private final Aside aside;
     private @Nullable StreamHandler handler;
 
-    /** What has come and is not a whole record yet, ready to be added to; null when there is nothing. */
+    /** Received bytes not yet decrypted, in write mode, or null. */
     private @Nullable ByteBuffer rest;
-    /** What was written before it could be encrypted; null when there is nothing. */
+    /** Data written before it could be encrypted, or null. */
     private @Nullable ByteArrayOutputStream early;
 
     private boolean open = true;
     private boolean established;
-    /** Whether the engine works elsewhere. */
+    /** True while a background thread owns the engine. */
     private boolean busy;
-    /** Whether the handler takes what comes. */
     private boolean wanted = true;
-    /** How the stream beneath has ended meanwhile. */
+    /** The cause, if the underlying stream ended while the engine was busy. */
     private @Nullable CloseCause ended;
 
     TlsStream(SSLEngine engine, TlsBuffers buffers, Aside aside) {
@@ -66,7 +64,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         return Objects.requireNonNull(handler);
     }
 
-    // ---- what comes
+    // ---- input
 
     @Override
     public void onOpen(Stream stream) {
@@ -78,7 +76,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
     }
 
-    /** What this needs of memory cannot be had: it is this stream that ends, not the node. */
+    /** Decrypts received data. An {@code OutOfMemoryError} closes only this stream. */
     @Override
     public void onData(Stream stream, byte[] bytes, int offset, int length) {
         try {
@@ -112,7 +110,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         before.put(in);
     }
 
-    /** Reads what was kept, unless the engine works elsewhere. */
+    /** Processes the buffered input, unless the engine is busy. */
     private void goOn() {
         if (busy || !open) {
             return;
@@ -127,7 +125,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         rest = kept.hasRemaining() && open ? kept.compact() : null;
     }
 
-    /** Does what the engine wants next, until it wants what has not come. */
+    /** Drives the engine until it needs more input. */
     private void advance(ByteBuffer in) {
         try {
             HandshakeStatus wanted = engine.getHandshakeStatus();
@@ -146,7 +144,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
 
     private @Nullable HandshakeStatus workAside() {
         busy = true;
-        beneath().receive(false); // so that the end comes after what is before it, and after the replies to that
+        beneath().receive(false); // so that end of stream is seen only after earlier requests have been answered
         aside.run(
                 () -> {
                     for (Runnable task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
@@ -177,7 +175,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
     }
 
-    /** The engine has stopped in the midst of something. */
+    /** Resets the stream after an error that left the engine in an unknown state. */
     private void giveUp(Throwable cause) {
         if (open) {
             open = false;
@@ -189,12 +187,14 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
     }
 
-    /** What the engine does with a buffer: it encrypts or decrypts it. */
     private interface Work {
         SSLEngineResult of(SSLEngine engine, ByteBuffer from, ByteBuffer to) throws SSLException;
     }
 
-    /** What has failed elsewhere the engine throws here, be it checked or not: it is the stream that ends, not the node. */
+    /**
+     * Runs an engine operation. The engine rethrows unchecked failures of delegated tasks here; they are wrapped so
+     * that they end only the stream.
+     */
     private SSLEngineResult work(Work work, ByteBuffer from, ByteBuffer to) throws SSLException {
         try {
             return work.of(engine, from, to);
@@ -203,7 +203,9 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
     }
 
-    /** Decrypts a record; what the engine wants next, or null when the record is not whole yet. */
+    /**
+     * Decrypts one record. Returns the next handshake status, or null if the record is incomplete or closes the stream.
+     */
     private @Nullable HandshakeStatus decrypt(ByteBuffer in) throws SSLException {
         ByteBuffer plain = buffers.plain();
         SSLEngineResult result = work(SSLEngine::unwrap, in, plain);
@@ -221,7 +223,8 @@ final class TlsStream extends StreamOver implements StreamHandler {
             handler().onData(this, plain.array(), 0, plain.position());
         }
         if (result.getStatus() == Status.CLOSED) {
-            aside.run(() -> {}, nothing -> endInOrder()); // the replies to what came before leave with this turn
+            // deferred, so that replies to earlier requests are sent first
+            aside.run(() -> {}, nothing -> endInOrder());
             return null;
         }
         HandshakeStatus next = engine.getHandshakeStatus();
@@ -251,7 +254,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
     }
 
-    /** What the other side says is not to be believed, or it does not believe this one. */
+    /** Closes the stream after a handshake or protocol error. */
     private void fail(SSLException cause) {
         if (open) {
             end(cause);
@@ -285,7 +288,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
     }
 
-    // ---- what goes
+    // ---- output
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
@@ -305,7 +308,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
                 ByteBuffer content = buffers.content();
                 content.put(bytes, at, Math.min(end - at, RECORD_CONTENT_BYTES)).flip();
                 while (content.hasRemaining() && open) {
-                    int before = content.remaining(); // which stays when the engine announces new keys first
+                    int before = content.remaining(); // unchanged if the engine sends a key update first
                     if (encrypt(content) != HandshakeStatus.NEED_WRAP
                             && content.remaining() == before
                             && buffers.saidNothing()) {
@@ -315,7 +318,8 @@ final class TlsStream extends StreamOver implements StreamHandler {
             }
         } catch (SSLException e) {
             end(e);
-            aside.run(() -> {}, nothing -> handler().onClose(this, CloseCause.RESET)); // not while it is writing
+            // never call the handler from inside write
+            aside.run(() -> {}, nothing -> handler().onClose(this, CloseCause.RESET));
         }
     }
 
@@ -327,7 +331,9 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
     }
 
-    /** Encrypts a record, or says what the engine has to say; what it wants next, null when it has ended. */
+    /**
+     * Encrypts one record of data or handshake. Returns the next handshake status, or null if the engine has closed.
+     */
     private @Nullable HandshakeStatus encrypt(ByteBuffer content) throws SSLException {
         ByteBuffer encrypted = buffers.encrypted();
         SSLEngineResult result = work(SSLEngine::wrap, content, encrypted);
@@ -340,7 +346,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
             establish();
         }
         if (result.getStatus() == Status.CLOSED) {
-            content.position(content.limit()); // nobody is to read it any more
+            content.position(content.limit()); // discard the rest
             return null;
         }
         return engine.getHandshakeStatus();
@@ -351,9 +357,9 @@ final class TlsStream extends StreamOver implements StreamHandler {
         return beneath().queuedBytes() + (early == null ? 0 : early.size());
     }
 
-    // ---- its end
+    // ---- closing
 
-    /** Tells the other side that nothing follows, or what was wrong with what it said. */
+    /** Sends {@code close_notify} or the pending alert. */
     private void sayGoodbye() {
         engine.closeOutbound();
         try {
@@ -377,7 +383,7 @@ final class TlsStream extends StreamOver implements StreamHandler {
         }
     }
 
-    /** Says goodbye, too, where that can leave at once: some clients take an end without it for an error. */
+    /** Also sends {@code close_notify} if nothing is queued, because some clients treat its absence as an error. */
     @Override
     public void closeNow() {
         if (queuedBytes() == 0) {

@@ -1,6 +1,7 @@
 /**
- * TLS: streams that are laid over others, certificates and keys as files have them, and new ones for tests. Knows
- * nothing of nodes, loops and sockets; none of it is loaded before somebody asks for TLS.
+ * TLS support. {@link io.clusterjar.runtime.tls.TlsLayer} wraps streams, {@link io.clusterjar.runtime.tls.TlsContexts}
+ * loads a node's certificates, and {@link io.clusterjar.runtime.tls.KeyRing} generates certificates for tests. Loaded
+ * only when TLS is used. Must not depend on nodes, event loops or sockets.
  */
 @NullMarked
 package io.clusterjar.runtime.tls;
