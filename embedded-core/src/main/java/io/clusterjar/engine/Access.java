@@ -6,9 +6,9 @@ import io.clusterjar.engine.acl.RuledCommands;
 import io.clusterjar.engine.acl.Users;
 import io.clusterjar.net.Address;
 
-/** Who may come in: the users, of whom the first has {@code requirepass} as his password. */
+/** The ACL users, {@code requirepass} and {@code protected-mode} of one node. */
 public final class Access {
-    /** What strangers are told while {@code protected-mode} keeps them out. */
+    /** The reply to remote clients in protected mode. */
     static final String PROTECTED =
             "DENIED Redis is running in protected mode because protected mode is enabled and no password is "
                     + "set for the default user. In this mode connections are only accepted from the loopback "
@@ -42,24 +42,21 @@ public final class Access {
         requirePassword();
     }
 
-    /** Gives the first user the password that {@code requirepass} says, or none. */
     private void requirePassword() {
         users.requirePassword(config.text(ConfigKey.REQUIREPASS));
     }
 
-    /** Who can come in, and what each may do. */
     public Users users() {
         return users;
     }
 
-    /** Whether a client must say who it is before anything else. */
+    /** Returns true if new clients must authenticate. */
     public boolean isGuarded() {
         return !users.first().needsNoPassword() || !users.first().isOn();
     }
 
     /**
-     * Whether clients may come in {@code from} there at all: without a password {@code protected-mode} admits those of
-     * this machine only.
+     * Returns false if {@code protected-mode} rejects the address: it is remote and the default user has no password.
      */
     boolean admits(Address from) {
         return from.isLoopback() || !users.first().needsNoPassword() || !config.flag(ConfigKey.PROTECTED_MODE);

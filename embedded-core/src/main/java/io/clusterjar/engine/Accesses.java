@@ -4,7 +4,7 @@ import io.clusterjar.store.Frequency;
 import io.clusterjar.store.KeyEntry;
 import io.clusterjar.time.RandomSource;
 
-/** Notes the use of keys: when it was last, or how often under an LFU policy. */
+/** The LRU clock or LFU counter update for keys that are added or accessed. */
 final class Accesses {
     private final NodeTime time;
     private final Settings settings;
@@ -16,12 +16,10 @@ final class Accesses {
         this.random = random;
     }
 
-    /** A key is new. */
     void added(KeyEntry entry) {
         entry.access(settings.byFrequency ? Frequency.note(Frequency.FIRST, time.nowMs()) : seconds());
     }
 
-    /** A key is looked up. */
     void used(KeyEntry entry) {
         entry.access(
                 settings.byFrequency

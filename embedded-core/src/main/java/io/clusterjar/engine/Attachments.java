@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What rooms above the engine keep of a connection: one thing of each type. */
+/** Per-connection state of higher-level packages, with one object per type. */
 final class Attachments {
     private final List<Object> all = new ArrayList<>(2);
 
-    /** The one of that type, or null. */
     <T> @Nullable T find(Class<T> type) {
         for (int i = 0; i < all.size(); i++) {
             if (type.isInstance(all.get(i))) {
@@ -19,7 +18,7 @@ final class Attachments {
         return null;
     }
 
-    /** The one of that type; what {@code maker} makes when there is none yet. */
+    /** Returns the attachment of the given type, creating it if necessary. */
     <T> T get(Class<T> type, Supplier<T> maker) {
         T old = find(type);
         if (old != null) {

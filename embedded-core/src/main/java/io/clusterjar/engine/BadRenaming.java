@@ -2,7 +2,7 @@ package io.clusterjar.engine;
 
 import io.clusterjar.config.Renaming;
 
-/** A command cannot be renamed so. */
+/** Thrown for an invalid {@code rename-command} directive. */
 public final class BadRenaming extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -15,12 +15,11 @@ public final class BadRenaming extends IllegalArgumentException {
         this.reason = reason;
     }
 
-    /** What was wanted. */
     public Renaming renaming() {
         return renaming;
     }
 
-    /** Why, in Redis' words. */
+    /** Returns Redis' error text. */
     public String reason() {
         return reason;
     }

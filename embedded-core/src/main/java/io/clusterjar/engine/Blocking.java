@@ -7,25 +7,23 @@ import io.clusterjar.store.ValueType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a blocked client waits for. */
+/** The state of a blocked client, like Redis' {@code blockingState}. */
 final class Blocking {
-    /** No deadline. */
     static final long FOR_EVER = Long.MAX_VALUE;
 
-    /** What ends the wait. */
     enum Cause {
-        /** A value under one of its keys. */
+        /** Waits for a value at one of its keys. */
         KEYS,
-        /** Somebody who calls {@link Engine#resume}. */
+        /** Waits for {@link Waiters#resume}. */
         PARKED,
-        /** The end of a pause. */
+        /** Waits for a client pause to end. */
         PAUSE,
-        /** Memory for its reply. */
+        /** Waits for memory for its reply. */
         ROOM,
-        /** Time to pass, because a test wants it. */
+        /** Waits for an injected delay to elapse. */
         DELAY;
 
-        /** Whether the request waits before it is run. */
+        /** Returns true if the client blocks before its command runs. */
         boolean isBeforeTheCall() {
             return this == PAUSE || this == ROOM || this == DELAY;
         }
@@ -33,44 +31,44 @@ final class Blocking {
 
     final Cause cause;
     final Connection client;
-    /** When it gives up, in monotonic milliseconds; changed only by {@link Waiters#waitLess}. */
+    /** Monotonic time. Only {@link Waiters#waitLess} may change it. */
     long deadlineMs;
-    /** Its place among equal deadlines. */
+    /** Tie-breaker for equal deadlines. */
     final long order;
 
-    /** The call, which is made again when the cause is KEYS, PAUSE or ROOM. */
+    /** The blocked command. It is retried for KEYS, PAUSE and REPLY_MEMORY. */
     @Nullable
     Command command;
 
     @Nullable
     Args args;
 
-    /** Whether Redis would read the request only when the wait is over; of PAUSE. */
+    /** PAUSE only: true if Redis would read the request only after the wait. */
     boolean unread;
 
-    /** What delays the request; of DELAY. */
+    /** DELAY only: the rules that delay the request. */
     List<Trap> delays = List.of();
 
-    /** How long the node was busy with the call so far. */
+    /** Execution time so far. */
     long spentNs;
 
-    /** Whether its reply, if that is an error, is known to statistics already. */
+    /** True if an error reply is already in the error statistics. */
     boolean errorIsCounted;
 
     KeyName[] keys = {};
 
     @Nullable
     ValueType type;
-    /** Whether the call is made again as well when a key is removed or changes its type; of KEYS. */
+    /** KEYS only: also retry when a key is deleted or changes type, like Redis' {@code unblock_on_nokey}. */
     boolean whenGone;
 
-    /** Whether the node has begun anew since, so that nothing is owed to a client that leaves. */
+    /** True if the node has been reset since. The request is then dropped if the client disconnects. */
     boolean isOfBefore;
 
-    /** Writes the reply when time is up; of PARKED. */
+    /** PARKED only: writes the timeout reply. */
     @Nullable
     Runnable onTimeout;
-    /** Hears that the wait is over, however it ended; of PARKED. */
+    /** PARKED only: runs when the wait ends for any reason. */
     @Nullable
     Runnable onEnd;
 
@@ -82,14 +80,14 @@ final class Blocking {
     }
 
     /**
-     * Whether it waits for its own command, which takes several turns here and keeps Redis busy: a script, a
-     * {@code MIGRATE}. Nobody can call that off.
+     * Returns true if the client waits for its own script or {@code MIGRATE}, which would block Redis but spans several
+     * iterations here. Such a wait cannot be cancelled.
      */
     boolean isWork() {
         return cause == Cause.PARKED && onTimeout == null && onEnd == null;
     }
 
-    /** The call that began it has run, and is counted when it has its reply. */
+    /** Saves the command so that it can be counted in the statistics when it gets its reply. */
     void keep(Command waits, Args words, long nanos) {
         spentNs = nanos;
         if (args == null) {

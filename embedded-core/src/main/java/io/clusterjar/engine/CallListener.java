@@ -3,22 +3,22 @@ package io.clusterjar.engine;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.protocol.Args;
 
-/** Hears of every call that ran, and of what else keeps a node busy. */
+/** A listener for command executions, ACL denials and latency events. */
 public interface CallListener {
-    /** A call has ended; {@code args} are valid only now. */
+    /** Called when a command has finished. The arguments are valid only during this call. */
     void called(Connection client, Command command, Args args, long spentNs);
 
-    /** A call has not ended: its client waits. It is made again, or the client gives up. */
+    /** Called when a command blocks. It is later retried or ends without a retry. */
     default void waits(Connection client, Command command, Args args) {}
 
-    /** The client of a call had to wait and got its reply without another call: time was up, or somebody ended it. */
+    /** Called when a blocked command gets its reply without a retry, after a timeout or an unblock. */
     default void gaveUp(Connection client, Command command, Args args, long spentNs) {
         called(client, command, args, spentNs);
     }
 
-    /** A client was not allowed something; the call did not run. */
+    /** Called when ACL rules reject a command. */
     default void denied(Connection client, Denial.Context context, Denial denial) {}
 
-    /** The node did something of its own accord: Redis' name for it, and how long it took. */
+    /** Called after internal work, with Redis' name for the latency event. */
     default void took(String event, long spentNs) {}
 }

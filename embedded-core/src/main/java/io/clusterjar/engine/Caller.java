@@ -4,25 +4,21 @@ import io.clusterjar.protocol.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In whose name a command runs: whom it is judged by, what he has said of himself, and where he hears the reply, in his
- * own version of the protocol. A connection is a caller; whatever makes calls on a client's behalf is one of its own,
- * with a session and a writer of its own.
+ * The context in which a command runs: kind of caller, session and reply writer. Each connection has one. A script has
+ * a nested caller with its own session, writer and protocol version.
  */
 public final class Caller {
-    /** What a caller is, and so which checks a request of his has to pass. */
+    /** The kind of caller, which determines the checks that apply. */
     public enum Kind {
-        /** A client: all of them. */
+        /** A normal client. All checks apply. */
         CLIENT,
-        /** A replica of ours, a client that asked for our stream: no pause holds it, but keys are not its business. */
+        /** A replica of this node. It is exempt from pauses and must not access keys. */
         REPLICA,
-        /** Our master, whose stream we carry out as it is: none, and it hears no replies. */
+        /** This node's master. No check applies, and replies are discarded. */
         MASTER,
-        /**
-         * Somebody who stands beside the node and asks it for one thing: those of a client, but he is nobody that could
-         * wait.
-         */
+        /** An in-process caller with a single request. It is checked like a client but cannot block. */
         GUEST,
-        /** The node itself: none. */
+        /** The node itself. No check applies. */
         NODE
     }
 
@@ -41,8 +37,8 @@ public final class Caller {
     }
 
     /**
-     * One who makes calls on this one's behalf, as a script does: with his rights, but a session of his own, in which
-     * he begins in the same database, and replies that go to {@code out} in its version of the protocol.
+     * Creates a nested caller, as for a script. It has the same user and starts in the same database, but has its own
+     * session and replies to {@code out}.
      */
     public Caller within(RespWriter out) {
         Caller inner = new Caller(kind, client, new Session(session.user()), out);
@@ -51,7 +47,9 @@ public final class Caller {
         return inner;
     }
 
-    /** Forgets what it has said in its own session, and who hears of its changes: for one that is within another. */
+    /**
+     * Resets the session of a nested caller from the enclosing caller, and restores the default propagation targets.
+     */
     public void beginAnew() {
         Caller from = outer;
         if (from == null) {
@@ -66,22 +64,20 @@ public final class Caller {
         audience = Feed.ALL;
     }
 
-    /** Whether it calls on behalf of another. */
     public boolean isWithin() {
         return outer != null;
     }
 
-    /** Who hears of what its calls change, as bits of {@link Feed}: all, unless it says otherwise. */
+    /** Returns the propagation targets of this caller's writes, as {@link Feed} flags. */
     int audience() {
         return audience;
     }
 
-    /** Says whether the node's log and its replicas hear of what its calls change. */
+    /** Selects the propagation targets, as {@code redis.set_repl} does. */
     public void told(boolean log, boolean replicas) {
         audience = (log ? Feed.LOG : 0) | (replicas ? Feed.REPLICAS : 0);
     }
 
-    /** What he is. */
     public Kind kind() {
         return kind;
     }
@@ -90,32 +86,31 @@ public final class Caller {
         this.kind = kind;
     }
 
-    /** The client for whom he calls. */
     public Connection client() {
         return client;
     }
 
-    /** What he has said of himself. */
     public Session session() {
         return session;
     }
 
-    /** Where replies to him go. */
     public RespWriter out() {
         return out;
     }
 
-    /** Whether what he says is done without asking whether it may. */
+    /** Returns true if no check applies, like Redis' {@code mustObeyClient}. */
     public boolean isObeyed() {
         return kind == Kind.MASTER || kind == Kind.NODE;
     }
 
-    /** Whether he may only what his user may. */
+    /** Returns true if ACL rules must be evaluated. */
     public boolean isRestricted() {
         return (kind == Kind.CLIENT || kind == Kind.REPLICA) && !session.user().isUnrestricted();
     }
 
-    /** Whether he is a client that may everything and has begun nothing that would matter for its next request. */
+    /**
+     * Returns true for an authenticated, unrestricted client that is not in a transaction, subscribed or monitoring.
+     */
     boolean isPlain() {
         return kind == Kind.CLIENT
                 && session.authenticated()
@@ -125,12 +120,11 @@ public final class Caller {
                 && !client.monitor();
     }
 
-    /** Whether he only hears of what others do: no pause holds a replica, nor {@code MONITOR}, and neither has keys. */
+    /** Returns true for replicas and monitors, which are exempt from pauses and must not access keys. */
     boolean looksOn() {
         return kind == Kind.REPLICA || client.monitor();
     }
 
-    /** Whether he can be made to wait for a reply. */
     boolean canWait() {
         return kind != Kind.GUEST && kind != Kind.NODE;
     }

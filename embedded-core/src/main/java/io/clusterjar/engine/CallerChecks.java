@@ -6,8 +6,8 @@ import io.clusterjar.engine.acl.Denial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checks that ask who the caller is, what he may, and what he has begun. They do not concern a client that may
- * everything and has begun nothing.
+ * The checks on a caller's identity, permissions and connection state. Except for protected commands, they are skipped
+ * for {@linkplain Caller#isPlain() plain} clients.
  */
 final class CallerChecks implements Check {
     static final Refusal NOAUTH = Refusal.of("NOAUTH Authentication required.");
@@ -58,7 +58,7 @@ final class CallerChecks implements Check {
         };
     }
 
-    /** A guest is gone after one request: what would hold for those that follow is a mistake of his. */
+    /** Rejects commands that need connection state, because an in-process caller has only one request. */
     private static @Nullable Refusal lasting(Request request) {
         if (request.caller().kind() != Caller.Kind.GUEST) {
             return null;
@@ -78,7 +78,7 @@ final class CallerChecks implements Check {
         return allowed ? null : Refusal.guarded(request.command());
     }
 
-    /** Whether a parameter that says {@code no}, {@code yes} or {@code local} allows {@code client} what it guards. */
+    /** Evaluates a parameter whose value is {@code no}, {@code yes} or {@code local}. */
     static boolean allows(String said, Connection client) {
         return said.equals("yes") || (said.equals("local") && client.isLocal());
     }

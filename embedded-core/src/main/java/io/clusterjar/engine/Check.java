@@ -3,59 +3,56 @@ package io.clusterjar.engine;
 import io.clusterjar.command.CommandFlag;
 import org.jspecify.annotations.Nullable;
 
-/** One reason for which requests are refused. The gate holds one for each {@link Stage}. */
+/** One reason to reject a request. {@link Gate} holds one check per {@link Stage}. */
 public interface Check {
-    /** When a check is asked: the order in which Redis asks, so that a request with two faults is told the same one. */
+    /**
+     * The order of the checks. It matches Redis' {@code processCommand}, so a request that fails two checks gets the
+     * same error.
+     */
     enum Stage {
-        /** What makes no sense without a connection that lasts. */
+        /** Commands that need a persistent connection. */
         CONNECTION,
-        /** Commands that a parameter has to allow. */
+        /** {@code enable-debug-command} and {@code enable-module-command}. */
         GUARDED_COMMANDS,
-        /** Whether the client has said who it is. */
         AUTHENTICATION,
-        /** Commands that cannot be part of a transaction. */
+        /** Commands that are not allowed in a transaction. */
         TRANSACTION,
-        /** Whether the user may run it. */
         PERMISSIONS,
-        /** Whether this node serves the keys. */
+        /** Cluster redirects. */
         SLOTS,
-        /** Whether there is memory for it. */
         MEMORY,
-        /** Whether it could be saved. */
+        /** Writes after a failed RDB save. */
         DISK,
-        /** Whether it could be logged. */
+        /** Writes after an AOF error. */
         LOG,
-        /** Whether enough replicas would hear of it. */
+        /** {@code min-replicas-to-write}. */
         REPLICAS,
-        /** Whether this node takes writes. */
+        /** {@code replica-read-only}. */
         ROLE,
-        /** Commands for which a subscriber's protocol has no replies. */
+        /** Commands that a RESP2 subscriber must not send. */
         SUBSCRIPTION,
-        /** Whether the data are fresh enough. */
+        /** {@code replica-serve-stale-data}. */
         STALENESS,
-        /** Whether the data are there. */
         LOADING,
-        /** Whether something else runs too long. */
+        /** A script that has exceeded {@code busy-reply-threshold}. */
         BUSY,
-        /** What a replica of ours must not touch. */
+        /** Keyspace access by a replica or monitor. */
         REPLICA_LINK,
-        /** Whether it has to wait. */
         PAUSE
     }
 
-    /** All requests. */
+    /** The mask for all requests. */
     int ALL = Request.ANY;
-    /** No request: there is nothing to refuse. */
+    /** The mask for no request. */
     int NONE = 0;
 
     /**
-     * Which requests it may refuse, as things stand: those that have any of these flags, bits of {@link CommandFlag},
-     * or {@link #ALL}. Healthy requests pass without a question. Whoever changes what this goes by says
-     * {@link Engine#conditionsChanged()}.
+     * Returns the {@link CommandFlag} bits of the requests that this check can currently reject, or {@link #ALL}. Other
+     * requests skip the check. The mask is cached; call {@link Engine#conditionsChanged()} when it changes.
      */
     int concerns();
 
-    /** Judges a request, without any effect: null lets it pass. */
+    /** Returns the rejection, or null if the request may run. Has no side effects. */
     @Nullable
     Refusal judge(Request request);
 }

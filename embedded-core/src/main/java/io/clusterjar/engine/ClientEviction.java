@@ -5,25 +5,26 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * {@code maxmemory-clients}: while all clients' buffers together take more, the client that takes most is closed. Clients with {@code NO-EVICT}, replicas and the
- * master are spared (<a href="https://redis.io/docs/latest/develop/reference/clients/#client-eviction">Client eviction</a>).
+ * <a href="https://redis.io/docs/latest/develop/reference/clients/#client-eviction">Client eviction</a>: closes the
+ * largest clients while all clients together exceed {@code maxmemory-clients}. Replicas, the master and
+ * {@code NO-EVICT} clients are exempt.
  */
 public final class ClientEviction {
-    /** With less nobody could say anything, and so nobody could set it back. */
+    /** A lower limit would evict every client, so none could raise it again. */
     private static final long LEAST_BYTES = 128 * 1024;
 
     private static final int FIRST_BUCKET_BITS = 15;
     private static final int BUCKETS = 19;
 
     private final Engine engine;
-    /** No less than what all clients take: those who left or took less since may still be in it. */
+    /** An upper bound of the total client memory. It may include clients that have since closed or shrunk. */
     private long mostBytes = Long.MAX_VALUE;
 
     ClientEviction(Engine engine) {
         this.engine = engine;
     }
 
-    /** The limit that holds, in bytes, 0 when there is none; a part of {@code maxmemory} when it was said so. */
+    /** Returns the effective limit, or 0 if there is none. A negative setting is a percentage of {@code maxmemory}. */
     public long limitBytes() {
         Settings settings = engine.settings();
         long said = settings.maxClientsMemory;
@@ -35,7 +36,7 @@ public final class ClientEviction {
         return client.kind() == Caller.Kind.CLIENT && !client.closed && !client.session.noEvict();
     }
 
-    /** Closes clients until the others are within the limit. Only those are weighed who can take more than before. */
+    /** Closes clients until the total is within the limit. Normally measures only the clients that may have grown. */
     void makeRoom() {
         long limit = limitBytes();
         if (limit == 0) {
@@ -79,7 +80,7 @@ public final class ClientEviction {
         }
     }
 
-    /** How many clients take how much, as {@code DEBUG CLIENT-EVICTION} shows it. */
+    /** Returns the reply to {@code DEBUG CLIENT-EVICTION}. */
     public String buckets() {
         long[] bytes = new long[BUCKETS];
         int[] clients = new int[BUCKETS];

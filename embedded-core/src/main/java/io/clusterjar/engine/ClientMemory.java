@@ -25,7 +25,7 @@ public final class ClientMemory {
         return bytes(client, nowMs, client.queryBufferCapacity());
     }
 
-    /** Returns the client's share of {@code used_memory}. Spare room in the node's own buffer must not evict keys. */
+    /** Returns the client's share of {@code used_memory}. Unused query buffer capacity must not cause key eviction. */
     static long used(Connection client, long nowMs) {
         return bytes(client, nowMs, Math.min(client.queryBufferCapacity(), client.parser.restBytes()));
     }

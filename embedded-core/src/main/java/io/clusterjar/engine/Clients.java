@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The connections of a node: they come and go, have requests left to run, and replies left to send. */
+/** The connections of one node: their lifecycle, pending requests and pending replies. */
 final class Clients {
     private final Engine engine;
     private final OutputLimits outputLimits;
@@ -21,12 +21,12 @@ final class Clients {
     private final KeyPrefetch prefetch = new KeyPrefetch();
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
     ArrayList<Connection> touched = new ArrayList<>();
-    /** Takes the place of {@link #touched} while that is gone through; otherwise empty. */
+    /** An empty list that replaces {@link #touched} during a flush. */
     private ArrayList<Connection> spare = new ArrayList<>();
 
     private ArrayList<Connection> resumable = new ArrayList<>();
     private ArrayList<Connection> later = new ArrayList<>();
-    /** Who is owed replies that wait until what they promise is made to last. */
+    /** Clients whose replies wait for an AOF fsync. */
     private ArrayList<Connection> held = new ArrayList<>();
 
     private boolean holds;
@@ -39,7 +39,7 @@ final class Clients {
         longReplies = new LongReplies(engine, outputLimits);
     }
 
-    // ---- coming and going
+    // ---- lifecycle
 
     Connection accept(Stream stream) {
         Settings settings = engine.settings();
@@ -74,9 +74,7 @@ final class Clients {
         return client;
     }
 
-    /**
-     * Somebody without a stream, who asks for one thing and must {@link #leave} then. No client, so he is not counted.
-     */
+    /** Creates an unregistered connection without a stream. The caller must {@link #leave} it afterwards. */
     Connection visitor(Caller.Kind kind) {
         return new Connection(this, null, 0, kind, engine.nowMs());
     }
@@ -90,8 +88,8 @@ final class Clients {
     }
 
     /**
-     * Whether there is something to do yet that {@code client} had asked for before it left: what waits for its turn, as
-     * requests do while Redis is busy. Who waits for others, or for the end of a pause, is let go.
+     * Returns true if a disconnected client still has requests that Redis would run, because they only wait for the
+     * server to become free. Requests that wait for other clients or for a pause are dropped.
      */
     boolean owes(Connection client) {
         if (client.closeAfterReply || client.kind() != Caller.Kind.CLIENT) {
@@ -111,7 +109,7 @@ final class Clients {
         };
     }
 
-    /** Nothing holds the client any more. */
+    /** Releases all state that refers to the client. */
     void leave(Connection client) {
         client.closed = true;
         engine.waiters().end(client);
@@ -136,7 +134,7 @@ final class Clients {
         }
     }
 
-    /** What our master has stored is not too long for us. */
+    /** The master is exempt from {@code proto-max-bulk-len}. */
     private long bulkLimitBytes(Caller.Kind kind) {
         return kind == Caller.Kind.MASTER ? Long.MAX_VALUE : engine.settings().bulkLimitBytes;
     }
@@ -152,7 +150,7 @@ final class Clients {
         }
     }
 
-    // ---- what connections ask of the engine
+    // ---- engine access for connections
 
     Access access() {
         return engine.access();
@@ -166,17 +164,20 @@ final class Clients {
         engine.dispatcher().process(client, args, again);
     }
 
-    /** Has the keys near that the next requests of {@code client} ask for; for how many it need not be asked again. */
+    /** Prefetches the keys of the client's next requests. Returns how many requests can run before the next call. */
     int foresee(Connection client) {
         return prefetch.run(engine.database(client.session.database()), client.parser);
     }
 
-    /** Whether what {@code client} says has to wait: our master's stream, while a command is half done. */
+    /** Returns true for the master link while a command is suspended. */
     boolean isHeld(Connection client) {
         return client.kind() == Caller.Kind.MASTER && engine.innerCalls().isSuspended();
     }
 
-    /** Whether {@code CLIENT PAUSE} holds that request: replicas are spared, but our master is a client like others. */
+    /**
+     * Returns true if {@code CLIENT PAUSE} applies to this request from the master. Unlike replicas, the master is not
+     * exempt.
+     */
     boolean isPaused(Connection client, Args args) {
         if (client.kind() != Caller.Kind.MASTER || !engine.pauses().any(Pauses.Purpose.CLIENT_COMMAND)) {
             return false;
@@ -186,17 +187,16 @@ final class Clients {
                 .holds(command != null && (command.flags & (CommandFlag.WRITE | CommandFlag.MAY_REPLICATE)) != 0);
     }
 
-    /** Whether a command of {@code client} is running. */
     boolean isRunning(Connection client) {
         return engine.dispatcher().running() == client;
     }
 
-    /** Ends the client's transaction and its watches. */
+    /** Discards the client's transaction and watched keys. */
     void discard(Connection client) {
         engine.watches().discard(client);
     }
 
-    // ---- bytes in
+    // ---- input
 
     void received(Connection client, int bytes) {
         engine.startBatch();
@@ -212,7 +212,7 @@ final class Clients {
         if (client.kind() == Caller.Kind.MASTER) {
             engine.log().warning(error.text() + " from the master: " + client.describe());
             client.lostTrack = true;
-            client.kill(); // its stream is of no use any more; replication connects anew
+            client.kill(); // the stream is unusable; replication reconnects
             return;
         }
         engine.dispatcher().errorTo(client, error.text());
@@ -220,9 +220,9 @@ final class Clients {
     }
 
     /**
-     * There was no memory for what a client wants, or is owed: it is his connection that ends. Our master's ends for
-     * good, for without all of its stream the data are wrong: they begin anew. Only where a value may be half changed
-     * the node ends.
+     * Closes a client whose request or reply exhausted the heap. For the master link this forces a full resync, because
+     * part of the stream is lost. Rethrows the error, which crashes the node, only if a value may be partially
+     * modified.
      */
     void starved(Connection client, OutOfMemoryError error) {
         engine.memory().await();
@@ -245,7 +245,7 @@ final class Clients {
         }
     }
 
-    /** The client may have requests that nobody has run yet: they are run at the end of the turn. */
+    /** Schedules the client's buffered requests for the end of this iteration. */
     void resumable(Connection client) {
         if (!client.resumable) {
             resumable.add(client);
@@ -253,7 +253,10 @@ final class Clients {
         }
     }
 
-    /** The client's replies are enough for this turn: its other requests are run in the next. */
+    /**
+     * Defers the client's remaining requests to the next iteration, because it has reached its output limit for this
+     * one.
+     */
     void runLater(Connection client) {
         if (later.isEmpty() && !holds) {
             engine.timers().after(0, this::runThoseLater);
@@ -269,7 +272,7 @@ final class Clients {
         due.forEach(this::resumable);
     }
 
-    /** Runs the requests of those who waited. */
+    /** Runs the buffered requests of unblocked clients. */
     void runResumed() {
         while (!resumable.isEmpty()) {
             engine.startBatch();
@@ -286,11 +289,11 @@ final class Clients {
         }
     }
 
-    // ---- bytes out
+    // ---- output
 
     void touched(Connection client) {
         if (!client.touched && !client.closed) {
-            touched.add(client); // first: it may fail for want of memory
+            touched.add(client); // before setting the flag, because this can run out of memory
             client.touched = true;
         }
     }
@@ -303,13 +306,15 @@ final class Clients {
         return outputLimits;
     }
 
-    /** The replies of this turn, and all that follow, wait until {@link #release}. */
+    /** Holds the replies of this and later iterations until {@link #release}. */
     void hold() {
         holdsAll &= holds;
         holds = true;
     }
 
-    /** The replies that were there when they began to be held leave; the others at the end of the turn. */
+    /**
+     * Sends the replies of the iteration in which the hold began. Later replies follow at the end of this iteration.
+     */
     void release() {
         holds = false;
         for (int i = 0; i < held.size(); i++) {
@@ -340,10 +345,10 @@ final class Clients {
         holdsAll = true;
     }
 
-    /** Sends all replies that were written since the last turn. */
+    /** Sends all pending replies, unless they are held. */
     void flush() {
         longReplies.endOfTurn();
-        if (!resumable.isEmpty()) { // they have heard only now that a log lasts, and go on in the next turn
+        if (!resumable.isEmpty()) { // unblocked by an AOF fsync just now; wake the loop for another iteration
             engine.timers().after(0, () -> {});
         }
         if (holds) {
@@ -384,12 +389,10 @@ final class Clients {
         spare = batch;
     }
 
-    /** Who is answered at length, and when. */
     LongReplies longReplies() {
         return longReplies;
     }
 
-    /** What connections may keep. */
     Memory memory() {
         return engine.memory();
     }
@@ -405,7 +408,8 @@ final class Clients {
             client.forgetIfDone();
             return;
         }
-        if (client.kind() == Caller.Kind.REPLICA && length > 0) { // it would take a reply for a part of the stream
+        // the replica would parse a reply as part of the stream
+        if (client.kind() == Caller.Kind.REPLICA && length > 0) {
             Command last = client.lastCommand;
             engine.log()
                     .warning("Replica generated a reply to command '" + (last == null ? "<unknown>" : last.name())

@@ -16,10 +16,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the command table as one node keeps it: what the row says, who runs it, and how often it was called.
+ * One node's entry in the command table: the definition, the implementing group and the statistics. The counterpart of
+ * Redis' {@code redisCommand}.
  */
 public final class Command implements RuledCommand {
-    /** Slots for the subcommands of most containers. */
+    /** Initial table size, sufficient for the subcommands of most containers. */
     private static final int MOST_HAVE = 32;
 
     private final CommandGroup group;
@@ -55,7 +56,7 @@ public final class Command implements RuledCommand {
         return group.run(row, call);
     }
 
-    /** Full name in lower case, {@code config|get} for a subcommand. */
+    /** Returns the full lower-case name, such as {@code config|get}. */
     public String name() {
         return spec.name();
     }
@@ -65,59 +66,53 @@ public final class Command implements RuledCommand {
         return number;
     }
 
-    /** What the row says. */
     @Override
     public CommandSpec spec() {
         return spec;
     }
 
-    /** The row within its group. */
     public CommandRow row() {
         return row;
     }
 
-    /** The group that runs it. */
     public CommandGroup group() {
         return group;
     }
 
-    /** The container of a subcommand, else null. */
+    /** Returns the container of a subcommand, or null for a top-level command. */
     public @Nullable Command parent() {
         return parent;
     }
 
-    /** The subcommands of a container in the order of its rows. */
+    /** Returns the subcommands in definition order. */
     @Override
     public List<Command> children() {
         return Collections.unmodifiableList(children);
     }
 
-    /** Whether all of {@code flag}'s bits are set; bits of {@link CommandFlag}. */
+    /** Returns true if all the given {@link CommandFlag} bits are set. */
     public boolean has(int flag) {
         return (flags & flag) == flag;
     }
 
-    /** What sets it apart from all others. */
     public CommandTrait trait() {
         return trait;
     }
 
-    /** Whether it has key positions, so that the cluster has a say. */
+    /** Returns true if the command has key positions and is therefore subject to cluster redirects. */
     public boolean keyed() {
         return keyed;
     }
 
-    /** Calls that ran. */
     public long calls() {
         return calls;
     }
 
-    /** Time spent in it, in microseconds. */
     public long micros() {
         return nanos / 1000;
     }
 
-    /** The same with the time spent in its subcommands. */
+    /** Returns the execution time including that of subcommands. */
     public long microsWithin() {
         long micros = micros();
         for (Command child : children) {
@@ -126,22 +121,21 @@ public final class Command implements RuledCommand {
         return micros;
     }
 
-    /** How long its calls took; null when there was none since {@code latency-tracking} is on. */
+    /** Returns the latency histogram, or null if no call was recorded under {@code latency-tracking}. */
     public @Nullable Durations durations() {
         return durations;
     }
 
-    /** Calls refused before they ran. */
+    /** Returns the number of calls rejected before execution. */
     public long rejectedCalls() {
         return rejected;
     }
 
-    /** Calls that ran and ended in an error. */
+    /** Returns the number of calls that ran and replied with an error. */
     public long failedCalls() {
         return failed;
     }
 
-    /** Sets the statistics to zero. */
     public void resetStats() {
         calls = 0;
         nanos = 0;
@@ -150,7 +144,7 @@ public final class Command implements RuledCommand {
         failed = 0;
     }
 
-    /** A call took {@code spentNs}, which is {@code kept} in the distribution, too. */
+    /** Adds execution time, and records it in the histogram if {@code tracked} is set. */
     void spent(long spentNs, boolean kept) {
         nanos += spentNs;
         if (kept) {
@@ -180,14 +174,14 @@ public final class Command implements RuledCommand {
         return childTable == null ? null : childTable.find(buffer, offset, length);
     }
 
-    /** The words of a request that must not be shown to others. */
+    /** Returns the indexes of the arguments that must be redacted. */
     public BitSet secretWords(Args args) {
         BitSet words = new BitSet();
         row.secrets().mark(args, words);
         return words;
     }
 
-    /** Whether {@code count} words are as many as it takes. */
+    /** Returns true if {@code count} satisfies the arity. */
     boolean takes(int count) {
         return spec.takes(count);
     }

@@ -17,35 +17,38 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of a node, in the order of their groups and by the names that clients call them by. These may be others than
- * their own ({@code rename-command}), by which users' rules go on naming them.
+ * The commands of one node, in registration order and by name. Clients use the names set by {@code rename-command}; ACL
+ * rules use the original names.
  */
 public final class CommandTable {
     private final List<Command> commands = new ArrayList<>();
     private final NameTable<Command> byOwnName;
-    /** The same table until one is renamed. */
+    /** The same table as {@link #byOwnName} until a command is renamed. */
     private NameTable<Command> byName;
-    /** Those that have a name for clients. */
+    /** The commands that {@code rename-command} has not disabled. */
     private List<Command> offered = commands;
-    /** How many commands and subcommands it has been taught. */
+    /** Number of registered commands and subcommands. */
     private int known;
 
-    /** Without these flags a command does not exist here. */
+    /** Commands without these flags are not registered. */
     private final int needed;
 
-    /** Has room for half of {@code slots}, a power of two, before it grows. */
+    /** Creates a table that holds {@code slots / 2} commands before it grows. {@code slots} must be a power of two. */
     CommandTable(int slots) {
         this(slots, 0);
     }
 
-    /** A table that learns only commands with all of the flags {@code needed}, and keeps those that it knows. */
+    /**
+     * Creates a table that registers only commands with all the required flags. If any are required, the first
+     * registration of a name wins.
+     */
     CommandTable(int slots, int needed) {
         byOwnName = new NameTable<>(slots);
         byName = byOwnName;
         this.needed = needed;
     }
 
-    /** Adds all rows of {@code group}, in which a subcommand follows its container. */
+    /** Registers a group. Each subcommand must follow its container. */
     void add(CommandGroup group) {
         for (CommandRow row : group.rows()) {
             add(group, row);
@@ -74,7 +77,10 @@ public final class CommandTable {
         parent.add(new Command(group, row, parent, known++));
     }
 
-    /** The command or subcommand that a request names; a container when the subcommand is missing or unknown. */
+    /**
+     * Returns the request's command or subcommand, the container if no subcommand is given, or null if either is
+     * unknown.
+     */
     public @Nullable Command find(Args args) {
         return find(byName, args);
     }
@@ -112,9 +118,9 @@ public final class CommandTable {
     }
 
     /**
-     * Lets clients call commands by other names from now on, or not at all. Nothing else is taught after that.
+     * Applies {@code rename-command} directives. No command may be registered afterwards.
      *
-     * @throws BadRenaming when a command is not there, or a name is taken
+     * @throws BadRenaming if a command does not exist or the new name is taken
      */
     public void rename(List<Renaming> renamings) {
         if (renamings.isEmpty()) {
@@ -138,7 +144,7 @@ public final class CommandTable {
         offered = commands.stream().filter(names::containsValue).toList();
     }
 
-    /** The commands by the names that are their own. */
+    /** Returns a view that uses the original names. */
     public RuledCommands byOwnNames() {
         return new RuledCommands() {
             @Override
@@ -153,17 +159,17 @@ public final class CommandTable {
         };
     }
 
-    /** The top-level command of that name in any case, or {@code container|sub}, whatever clients call it. */
+    /** Finds a command or {@code container|sub} by its original name, ignoring case. */
     public @Nullable Command findOwn(String name) {
         return find(byOwnName, name);
     }
 
-    /** All top-level commands, also those that nobody can call. */
+    /** Returns all top-level commands, including disabled ones. */
     public List<Command> all() {
         return List.copyOf(commands);
     }
 
-    /** The top-level command of that name in any case, or {@code container|sub}. */
+    /** Finds a command or {@code container|sub} by its current name, ignoring case. */
     public @Nullable Command find(String name) {
         return find(byName, name);
     }
@@ -178,12 +184,12 @@ public final class CommandTable {
         return parent == null ? null : parent.child(bytes, bar + 1, bytes.length - bar - 1);
     }
 
-    /** All top-level commands that clients can call, in the order of their groups and rows. */
+    /** Returns the enabled top-level commands in registration order. */
     public List<Command> commands() {
         return List.copyOf(offered);
     }
 
-    /** What the rows say, subcommands after their containers. */
+    /** Returns the specifications of enabled commands, each container before its subcommands. */
     public List<CommandSpec> specs() {
         List<CommandSpec> all = new ArrayList<>();
         for (Command command : offered) {
@@ -193,7 +199,6 @@ public final class CommandTable {
         return all;
     }
 
-    /** Sets the statistics of all commands to zero. */
     public void resetStats() {
         for (Command command : commands) {
             command.resetStats();

@@ -17,16 +17,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection: the requests that come in over its stream, and the replies that it is owed. What the client
- * has said of itself is its {@link #session()}; what other rooms keep of it, they {@link #attach}.
+ * A client connection with its query and reply buffers, like Redis' {@code client}. The state that the client sets is
+ * in its {@link #session()}; other packages {@link #attach} their own.
  *
- * <p>Requests are run as they come; replies gather in {@link #out()} and leave at the end of the engine's turn.
+ * <p>Requests run as they arrive. Replies accumulate in {@link #out()} and are sent at the end of the iteration. Used
+ * on the node's thread only.
  */
 public final class Connection implements StreamHandler {
-    /** Replies that one client may gather within a turn, in bytes; the rest of its requests is run in the next turn. */
+    /** Reply bytes per client and iteration. Further requests run in the next iteration. */
     static final int TURN_OUTPUT_LIMIT = 1024 * 1024;
 
-    /** What Redis calls the ends of a connection that there is none of. */
+    /** The address that Redis reports for a client without a socket. */
     private static final String NOWHERE = "?:0";
 
     private final Clients clients;
@@ -43,22 +44,22 @@ public final class Connection implements StreamHandler {
     @Nullable
     Blocking blocking;
 
-    /** The request that a pause has held and that goes on at the end of the turn. */
+    /** A postponed request that runs at the end of the iteration. */
     @Nullable
     Args held;
 
-    /** Whether the request that is {@link #held} had to wait before anybody had looked at it. */
+    /** True if the {@link #held} request was postponed before any check. */
     boolean delayed;
-    /** Whether Redis would not have read it before, so that those who look on have not seen it. */
+    /** True if Redis would not have read the request earlier, so monitors have not seen it. */
     boolean unread;
-    /** What a test has decided to do with it then. */
+    /** The request fault to apply after an injected delay. */
     @Nullable
     Deed decided;
-    /** When its last request came, by the deployment's base time; only where a test looks. */
+    /** Arrival of the last request, in the deployment's base time. Set only while requests are intercepted. */
     long askedNs;
 
     boolean touched;
-    /** How much of what is written for it leaves when held replies do. */
+    /** Number of bytes to send when held replies are released. */
     int heldBytes;
 
     /** Where the output of the current batch of requests starts in {@link #out}; see {@link OutputLimits}. */
@@ -70,7 +71,7 @@ public final class Connection implements StreamHandler {
 
     boolean resumable;
     boolean closed;
-    /** Whether the other side is gone; it is kept while something is to be done that was asked for before. */
+    /** True once the peer has closed. The connection is kept until its pending requests have run. */
     private boolean left;
 
     boolean closeAfterReply;
@@ -78,13 +79,13 @@ public final class Connection implements StreamHandler {
     boolean unblocked;
     long softLimitSinceMs = -1;
     long lastActiveMs;
-    /** What its buffers took when {@link ClientEviction} looked last. */
+    /** Memory use at the last measurement by {@link ClientEviction}. */
     long weighedBytes;
 
     @Nullable
     Command lastCommand;
 
-    /** Who gets its requests instead of the engine, even while it waits. */
+    /** If set, receives the requests instead of the dispatcher, even while the client is blocked. */
     private @Nullable Consumer<Args> reader;
 
     private boolean tls;
@@ -112,21 +113,21 @@ public final class Connection implements StreamHandler {
         lastActiveMs = nowMs;
     }
 
-    // ---- bytes in
+    // ---- input
 
     @Override
     public void onData(Stream from, byte[] bytes, int offset, int length) {
         feed(bytes, offset, length);
     }
 
-    /** Runs the requests in these bytes; for our master's connection, whose bytes another room receives. */
+    /** Parses and runs requests. Replication calls this directly for the master link. */
     public void feed(byte[] bytes, int offset, int length) {
         if (closed || closeAfterReply) {
             return;
         }
         try {
             clients.received(this, length);
-            touch(); // also when no request has come whole: what has come takes memory
+            touch(); // an incomplete request also uses memory
             parser.feed(bytes, offset, length);
             runRequests();
             if (!closed) {
@@ -139,7 +140,7 @@ public final class Connection implements StreamHandler {
         }
     }
 
-    /** Goes on with what it sent while it waited. */
+    /** Runs the requests that arrived while the client was blocked. */
     void resume() {
         unblocked = false;
         try {
@@ -153,7 +154,6 @@ public final class Connection implements StreamHandler {
         }
     }
 
-    /** Runs the request that had to wait before it was run, if there is one. */
     private void runHeld() {
         Args args = held;
         if (args != null && !clients.isHeld(this) && !clients.isPaused(this, args)) {
@@ -177,7 +177,7 @@ public final class Connection implements StreamHandler {
         }
     }
 
-    /** Runs whole requests until one makes it wait or close. */
+    /** Runs complete requests until one blocks or closes the connection. */
     void runRequests() {
         int foreseen = 0;
         try {
@@ -195,7 +195,7 @@ public final class Connection implements StreamHandler {
                 }
                 if (clients.isPaused(this, args)) {
                     held = args.detach();
-                    delayed = true; // nobody has looked at it
+                    delayed = true; // not checked yet
                     break;
                 }
                 run(args, false);
@@ -220,19 +220,18 @@ public final class Connection implements StreamHandler {
         return true;
     }
 
-    /** What it had asked for before is done all the same: Redis would have read that first. */
+    /** Requests that arrived before the close still run, because Redis would have read them first. */
     @Override
     public void onClose(Stream from, CloseCause cause) {
         left = true;
         forgetIfDone();
     }
 
-    /** Whether nobody hears it any more, so that what is written for it is thrown away. */
     boolean hasLeft() {
         return left;
     }
 
-    /** Forgets one that has left, unless something is still to be done for it. */
+    /** Removes a disconnected client unless it has pending requests. */
     void forgetIfDone() {
         if (left && (reader != null || !clients.owes(this))) {
             clients.forget(this);
@@ -245,8 +244,8 @@ public final class Connection implements StreamHandler {
     }
 
     /**
-     * Hands its requests to {@code taker} instead of running them, even while it waits; null ends that. What it has sent
-     * already is handed over at the end of the turn.
+     * Passes requests to {@code handler} instead of running them, even while the client is blocked. Null restores
+     * normal processing. Buffered requests are passed at the end of the iteration.
      */
     public void handTo(@Nullable Consumer<Args> taker) {
         reader = taker;
@@ -255,26 +254,26 @@ public final class Connection implements StreamHandler {
         }
     }
 
-    /** Whether it has requests for somebody now. */
+    /** Returns true if requests can be consumed now. */
     boolean isHeard() {
         return blocking == null || reader != null;
     }
 
-    // ---- bytes out
+    // ---- output
 
-    /** Where its replies gather. Say {@link #touch()} after writing outside a call of its own. */
+    /** Returns the reply buffer. Call {@link #touch()} after writing to it outside the client's own command. */
     public RespWriter out() {
         return out;
     }
 
-    /** Makes what was written leave at the end of the turn, when {@link ClientEviction} weighs what it takes. */
+    /** Schedules the output to be sent, and the client to be measured for eviction, at the end of the iteration. */
     public void touch() {
         clients.touched(this);
     }
 
     /**
-     * Where to write a push (a message, an invalidation) for it: a push does not break into the reply of a command that
-     * it is running itself, but follows it. The bytes leave at the end of the turn.
+     * Returns the writer for a push message. While the client's own command runs, pushes are buffered and follow its
+     * reply.
      */
     public RespWriter pushOut() {
         clients.touched(this);
@@ -282,29 +281,27 @@ public final class Connection implements StreamHandler {
     }
 
     /**
-     * Where a command of its own writes a push that is its answer, as the confirmation of a subscription: to
-     * {@code reply}, but past the wish not to be answered, which concerns replies only.
+     * Returns the writer for a push that acts as a reply, such as a subscription confirmation. {@code CLIENT REPLY}
+     * does not suppress it.
      */
     public RespWriter confirmTo(RespWriter reply) {
         return isMute() ? pushOut() : reply;
     }
 
-    /** Lets the pushes follow that came while a command of its own ran. */
+    /** Appends the pushes that were buffered during the client's own command. */
     void appendPushes() {
         pushes.moveTo(out);
     }
 
-    /** Whether the reply of the command that runs is thrown away. */
     boolean isMute() {
         return session.replies.isMute() || caller.kind() == Caller.Kind.MASTER;
     }
 
-    /** Whether replies are gathered that have not left. */
     public boolean pendingOutput() {
         return outputBytes() > 0;
     }
 
-    /** It has been silent for a while, and there may be many like it: what holds nothing now need not be large. */
+    /** Shrinks the buffers of an idle connection. */
     void shrink() {
         parser.shrink();
         out.shrink();
@@ -313,27 +310,25 @@ public final class Connection implements StreamHandler {
         }
     }
 
-    /** Replies not yet taken by the network, in bytes. */
+    /** Returns the number of reply bytes that the network has not yet accepted. */
     public long outputBytes() {
         return out.length() + (stream == null || left ? 0 : stream.queuedBytes());
     }
 
-    // ---- its end
+    // ---- closing
 
-    /** Closes it once its replies have left. */
+    /** Closes the connection after its pending replies have been sent. */
     public void closeAfterReply() {
         closeAfterReply = true;
         clients.touched(this);
     }
 
-    /** Whether it closes once its replies have left. */
     public boolean isClosing() {
         return closeAfterReply;
     }
 
     /**
-     * Closes it at once and in order: the other side reads what has left already, then the end. Replies not sent are
-     * lost.
+     * Closes the connection now. The peer reads the data already sent and then end of stream. Unsent replies are lost.
      */
     public void kill() {
         if (closed) {
@@ -345,23 +340,23 @@ public final class Connection implements StreamHandler {
         }
     }
 
-    /** Closes it at once, our master's connection: nobody can go on where it ended. */
+    /** Closes the master link and forces a full resync. */
     void killForGood() {
         lostTrack = true;
         kill();
     }
 
-    /** Whether nobody can go on where it ended: what came in was no request, or there was no memory to obey it. */
+    /** Returns true if the replication stream cannot be continued, after a protocol error or lack of memory. */
     public boolean lostTrack() {
         return lostTrack;
     }
 
-    /** Runs {@code task} too when it is gone, whoever ended it. */
+    /** Adds a task that runs when the connection closes for any reason. */
     public void onClosed(Runnable task) {
         onClosed.add(task);
     }
 
-    /** Runs {@code task} whenever requests were run that had had to wait. */
+    /** Sets a task that runs each time postponed requests have been run. */
     public void onResumed(Runnable task) {
         onResumed = task;
     }
@@ -374,24 +369,23 @@ public final class Connection implements StreamHandler {
         onClosed.clear();
     }
 
-    // ---- who it is
+    // ---- identity
 
-    /** The stream under it; null for one without a peer. */
+    /** Returns the stream, or null if there is no peer. */
     public @Nullable Stream stream() {
         return stream;
     }
 
-    /** Where it finds {@code node}: a client behind a view of its own has ports of its own. */
+    /** Translates a node address for this client. A client view has its own ports. */
     public Address translate(Address node) {
         return stream == null ? node : stream.translate(node);
     }
 
-    /** The node's own address, where it says {@code told}. */
+    /** Reverses {@link #translate}. */
     public Address meant(Address told) {
         return stream == null ? told : stream.meant(told);
     }
 
-    /** Whether it came by a door for TLS. */
     public boolean usesTls() {
         return tls;
     }
@@ -400,48 +394,41 @@ public final class Connection implements StreamHandler {
         tls = wanted;
     }
 
-    /** Its number: unique, growing. */
+    /** Returns the unique, increasing client ID. */
     public long id() {
         return id;
     }
 
-    /** What stands at the other side. */
     public Caller.Kind kind() {
         return caller.kind();
     }
 
-    /** What the client has said of itself. */
     public Session session() {
         return session;
     }
 
     /**
-     * Makes it a replica of ours. Its requests ({@code REPLCONF ACK}) go on being run here; what is sent to it, the
-     * caller writes to {@link #stream()} from now on, and a reply ends it. {@link #onClosed} tells when it is gone.
+     * Turns the client into a replica. Its requests ({@code REPLCONF ACK}) still run here, but the caller now writes
+     * directly to {@link #stream()}. Any reply closes the connection.
      */
     public void becomeReplica() {
         caller.kind(Caller.Kind.REPLICA);
     }
 
-    /** Whether it has to say who it is before anything else. */
     boolean isStranger() {
         return !session.authenticated() && clients.access().isGuarded();
     }
 
-    /** It is {@code user} from now on. */
     public void authenticate(User user) {
         session.authenticate(user, true);
     }
 
-    /** It is the first user again, and has to authenticate when that is asked of clients. */
+    /** Reverts to the default user, and to the unauthenticated state if authentication is required. */
     public void deauthenticate() {
         session.authenticate(clients.access().users().first(), !clients.access().isGuarded());
     }
 
-    /**
-     * {@code RESET}: discards, unwatches, and goes back to what it was at first. The caller handles subscriptions and
-     * tracking.
-     */
+    /** Implements {@code RESET}. The caller handles subscriptions and tracking. */
     public void reset() {
         clients.discard(this);
         monitor(false);
@@ -450,54 +437,49 @@ public final class Connection implements StreamHandler {
         deauthenticate();
     }
 
-    /** 2 or 3. */
     public int protocolVersion() {
         return out.version();
     }
 
-    /** Speaks RESP2 or RESP3 from the next reply on. */
+    /** Selects RESP2 or RESP3, starting with the next reply. */
     public void protocolVersion(int version) {
         out.version(version);
     }
 
-    // ---- what is known of it
+    // ---- state
 
-    /** When it came, wall time in milliseconds. */
     public long createdMs() {
         return createdMs;
     }
 
-    /** When it last sent something or, as a client, was sent something, wall time in milliseconds. */
+    /** Returns the wall time of the last input or, for a normal client, output. */
     public long lastActiveMs() {
         return lastActiveMs;
     }
 
-    /** The command it sent last; null before the first. */
+    /** Returns the last command, or null if there is none. */
     public @Nullable Command lastCommand() {
         return lastCommand;
     }
 
-    /** It sees all commands: {@code MONITOR}. */
     public boolean monitor() {
         return monitor;
     }
 
-    /** Where it comes from, as Redis names it. */
+    /** Returns the remote address in Redis' format. */
     public String from() {
         return stream == null ? NOWHERE : stream.remote().inBrackets();
     }
 
-    /** Where it has come to, as Redis names it. */
+    /** Returns the local address in Redis' format. */
     public String to() {
         return stream == null ? NOWHERE : stream.local().inBrackets();
     }
 
-    /** Whether it is of this machine. */
     boolean isLocal() {
         return stream == null || stream.remote().isLoopback();
     }
 
-    /** Begins or ends monitoring. */
     public void monitor(boolean monitor) {
         if (this.monitor != monitor) {
             this.monitor = monitor;
@@ -505,22 +487,21 @@ public final class Connection implements StreamHandler {
         }
     }
 
-    /** Whether it waits: for keys, for acknowledgements, for the end of a pause. */
+    /** Returns true if the client is blocked or postponed. */
     public boolean isBlocked() {
         return blocking != null;
     }
 
-    /** Whether it waits for memory for its reply. */
     boolean awaitsRoom() {
         return blocking != null && blocking.cause == Blocking.Cause.ROOM;
     }
 
-    /** Whether {@code CLIENT UNBLOCK} or a change of the role has ended a wait of it in this turn. */
+    /** Returns true if {@code CLIENT UNBLOCK} or a role change has unblocked the client in this iteration. */
     public boolean wasUnblocked() {
         return unblocked;
     }
 
-    /** Replication offset right after its last write: what {@code WAIT} waits for. 0 when it never wrote. */
+    /** Returns the replication offset after the client's last write, for {@code WAIT}, or 0 if it has not written. */
     public long lastWriteOffset() {
         return lastWriteOffset;
     }
@@ -529,44 +510,44 @@ public final class Connection implements StreamHandler {
         lastWriteOffset = offset;
     }
 
-    /** Bytes of whole requests run so far; a transaction counts when it has ended. What a replica acknowledges. */
+    /**
+     * Returns the number of request bytes executed, which a replica acknowledges. A transaction counts when it ends.
+     */
     public long appliedBytes() {
         return appliedBytes;
     }
 
-    /** Bytes received and not yet run, but for the words that have come of a request which is not whole yet. */
+    /** Returns the number of buffered request bytes, excluding the parsed arguments of an incomplete request. */
     public int queryBufferBytes() {
         return parser.unusedBytes();
     }
 
-    /** Bytes of the words of the request that is being run, or has not come whole yet. */
+    /** Returns the size of the arguments of the running or incomplete request. */
     public int wordsBytes() {
         return parser.wordsBytes();
     }
 
-    /** Size of the buffer for bytes not yet run. */
     public int queryBufferCapacity() {
         return parser.bufferBytes();
     }
 
-    /** Channels, patterns and shard channels it is subscribed to. */
+    /** Returns the number of subscribed channels, patterns and shard channels. */
     public int subscriptions() {
         return subscriptions;
     }
 
-    /** Told by the registry of subscriptions after each change. */
+    /** Called by the subscription registry after each change. */
     public void subscriptions(int count) {
         subscriptions = count;
     }
 
-    // ---- what other rooms keep of it
+    // ---- attachments
 
-    /** What was attached of that type, or null. */
     public <T> @Nullable T attached(Class<T> type) {
         return attached.find(type);
     }
 
-    /** What was attached of that type; what {@code maker} makes when there is nothing yet. */
+    /** Returns the attachment of the given type, creating it if necessary. */
     public <T> T attach(Class<T> type, Supplier<T> maker) {
         return attached.get(type, maker);
     }

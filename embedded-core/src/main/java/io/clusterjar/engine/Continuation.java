@@ -2,18 +2,18 @@ package io.clusterjar.engine;
 
 import java.util.function.BooleanSupplier;
 
-/** Where a command goes on that takes more than its turn; its client is parked meanwhile. */
+/** The execution context of a command that spans several iterations. Its client is parked meanwhile. */
 public interface Continuation {
-    /** The command that runs now goes on in another turn, by {@link #goOn}. */
+    /** Suspends the running command until {@link #goOn}. */
     void suspend();
 
     /**
-     * Goes on with the command, as if its turn had never ended.
+     * Resumes the command as if it had not been interrupted.
      *
-     * @param piece gives whether the command has ended; if not, it is suspended again
+     * @param piece returns true if the command has finished; otherwise the command is suspended again
      */
     void goOn(Connection client, BooleanSupplier piece);
 
-    /** The command sees from now on that time has passed, as one does that a debugger had stopped. */
+    /** Advances the command's frozen time to the present, for example after a debugger stop. */
     void catchUp();
 }

@@ -6,17 +6,17 @@ import io.clusterjar.time.Timers;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** What a node does {@code hz} times a second, whether or not anybody asks it anything. */
+/** Periodic maintenance that runs {@code hz} times per second, like Redis' {@code serverCron}. */
 final class Cron {
     private static final int MOVED_KEYS = 1000;
-    /** So often while clients are refused for want of memory, which pages without keys may hold; but not for longer. */
+    /** Compaction rounds per run while the heap is low, because sparse pages may hold the missing memory. */
     private static final int ROUNDS_WHEN_SCARCE = 16;
 
     private static final long MAX_TIDYING_NS = 5_000_000;
 
     private static final long CHECK_CLIENTS_MS = 1000;
     private static final long SAMPLE_MS = 100;
-    /** Who was silent for longer has small buffers, as in Redis. */
+    /** Idle time after which a client's buffers shrink, as in Redis. */
     private static final long SILENT_MS = 2000;
 
     private final Engine engine;
@@ -129,7 +129,7 @@ final class Cron {
                     && silentMs > timeoutSeconds * 1000L) {
                 client.kill();
             } else if (client.kind() == Caller.Kind.CLIENT && stream.queuedBytes() > 0) {
-                client.touch(); // to be weighed, for it may have got only what others caused
+                client.touch(); // measure it for eviction; its output may all be caused by other clients
                 engine.clients().checkOutput(client, stream.queuedBytes());
             }
         }

@@ -17,11 +17,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one request through the gate to its command and back: runs it, counts it, shows it to those who look on, and
- * hands what it changed to the replicator.
+ * The command dispatcher: checks and runs a request, updates statistics, feeds monitors and propagates the changes. It
+ * corresponds to Redis' {@code processCommand} and {@code call}.
  */
 final class Dispatcher {
-    /** Bytes of an error reply within which the blank after its code is looked for. */
+    /** Number of bytes of an error reply that are searched for the space after the code. */
     private static final int ERROR_CODE_LIMIT = 32;
 
     private final Engine engine;
@@ -35,18 +35,18 @@ final class Dispatcher {
     private final Progress progress = new Progress();
     private @Nullable Connection running;
     private CallListener[] listeners = {};
-    /** Null unless a test looks at single requests. */
+    /** Null unless a test uses request faults or the journal. */
     private @Nullable Scrutiny scrutiny;
 
-    /** Whether a transaction or a script is running that has only read so far. */
+    /** True while the running transaction or script has only read. */
     private boolean othersRead;
 
     private int depth;
 
-    /** How long the node was busy with it before it waited. */
+    /** Execution time of the retried command before it blocked. */
     private long spentBeforeNs;
 
-    /** When the last call ended, or the batch of requests began: one look at the clock for each call. */
+    /** End of the last call, or start of the batch. Reusing it needs only one clock read per call. */
     private long lastCallNs;
 
     private boolean turning;
@@ -67,7 +67,7 @@ final class Dispatcher {
         listeners[listeners.length - 1] = listener;
     }
 
-    /** Lets tests look at single requests from now on, if they want to. */
+    /** Replaces the request rules and creates the interceptor if necessary. */
     void watch(Watchlist wanted, Function<Connection, String> libraries) {
         if (scrutiny != null) {
             scrutiny.want(wanted);
@@ -77,14 +77,12 @@ final class Dispatcher {
         }
     }
 
-    /** Looks at single requests no more, if nothing is left to be done to any. */
     void lookAway() {
         if (scrutiny != null && scrutiny.isIdle()) {
             scrutiny = null;
         }
     }
 
-    /** How tests look at single requests; null when none does. */
     @Nullable
     Scrutiny scrutiny() {
         return scrutiny;
@@ -102,7 +100,6 @@ final class Dispatcher {
         }
     }
 
-    /** A batch of requests begins. */
     void startClock() {
         lastCallNs = engine.clock().monotonicNs();
         if (!turning) {
@@ -111,7 +108,6 @@ final class Dispatcher {
         }
     }
 
-    /** All requests of this turn have run. */
     void endTurn() {
         if (turning) {
             turning = false;
@@ -120,29 +116,28 @@ final class Dispatcher {
         }
     }
 
-    /** Wall time in microseconds. It stands still while a transaction or a script runs, for all that it calls. */
+    /** Returns the wall time, which is frozen for the commands of a transaction or script. */
     long nowUs() {
         return depth > 1 ? engine.time().unitUs() : engine.clock().nowUs();
     }
 
-    /** How long the requests of this turn have taken so far. */
     long turnNs() {
         return engine.clock().monotonicNs() - turnBeganNs;
     }
 
-    /** Whose command is running. */
+    /** Returns the client whose command is running, or null. */
     @Nullable
     Connection running() {
         return running;
     }
 
-    /** Who changes keys now by a command of his own; null when a script does it for him, or nobody. */
+    /** Returns the client whose own command is running, or null inside a script or outside any command. */
     @Nullable
     Connection changing() {
         return depth > 0 && calls.get(depth - 1).request().caller().isWithin() ? null : running;
     }
 
-    /** A client is gone: nothing remembers him that is over. */
+    /** Drops the cached calls that refer to a closed client. */
     void forget(Connection client) {
         for (int i = calls.size() - 1; i >= depth; i--) {
             if (calls.get(i).request().client() == client) {
@@ -151,7 +146,7 @@ final class Dispatcher {
         }
     }
 
-    /** Whether what runs is a command of {@code client} that changes nothing and runs no others: it can be begun again. */
+    /** Returns true if the client is running a top-level read-only command, which can safely be retried. */
     boolean onlyReads(Connection client) {
         if (depth != 1 || running != client) {
             return false;
@@ -162,15 +157,14 @@ final class Dispatcher {
                 && (flags & (CommandFlag.READONLY | CommandFlag.NOSCRIPT)) == CommandFlag.READONLY;
     }
 
-    /** Whether any command is running. */
     boolean busy() {
         return depth > 0;
     }
 
     /**
-     * Judges and runs one request of a connection.
+     * Checks and runs one request.
      *
-     * @param again whether it was seen before and had to wait
+     * @param again true if the request is retried after blocking
      */
     void process(Connection client, Args args, boolean again) {
         Command command = commands.find(args, client.caller);
@@ -205,7 +199,7 @@ final class Dispatcher {
         }
     }
 
-    /** Makes the call again that {@code wait} was for. */
+    /** Retries a blocked command. */
     void processAgain(Blocking wait, Args args) {
         spentBeforeNs = wait.spentNs;
         try {
@@ -215,7 +209,7 @@ final class Dispatcher {
         }
     }
 
-    /** Whether the client has to wait. */
+    /** Returns true if the client is now blocked. */
     private boolean judgeAndRun(Connection client, Command command, Args args, boolean again) {
         EngineCall call = nextCall(client.caller, command, args, again);
         Refusal refusal = again || command.takes(args.count()) ? gate.judge(call.request()) : Refusal.arity(command);
@@ -227,7 +221,7 @@ final class Dispatcher {
         if (refusal != null) {
             refuse(client, command, refusal);
             if (command.trait == CommandTrait.EXEC && !refusal.isElsewhere()) {
-                show(call.request()); // those who saw MULTI see that it is over
+                show(call.request()); // monitors that saw MULTI must see the transaction end
             }
             return false;
         }
@@ -239,7 +233,7 @@ final class Dispatcher {
         return run(call, client.caller.canWait()) == Outcomes.WAITING;
     }
 
-    /** Whether a transaction keeps such a command for later. */
+    /** Returns true if a transaction queues such a command. */
     static boolean isQueued(CommandTrait trait) {
         return switch (trait) {
             case EXEC, DISCARD, MULTI, WATCH, QUIT, RESET -> false;
@@ -247,7 +241,7 @@ final class Dispatcher {
         };
     }
 
-    /** Tells a client why its request does not run. */
+    /** Replies with the rejection and aborts any open transaction. */
     void refuse(Connection client, @Nullable Command command, Refusal refusal) {
         Denial denial = refusal.denial();
         if (denial != null) {
@@ -283,14 +277,14 @@ final class Dispatcher {
         }
     }
 
-    /** A browser or a mail program that was led here by somebody else's page. */
+    /** Detects a cross-protocol scripting attempt, such as an HTTP request from a browser. */
     private static boolean isAttack(Args args) {
         return args.is(0, "post") || args.is(0, "host:");
     }
 
     /**
-     * Runs a command within the one that runs, as a transaction and a script do, without asking the gate. The reply
-     * goes to the caller's writer; nobody waits.
+     * Runs a nested command of a transaction or script, without checks or blocking. The reply goes to the caller's
+     * writer.
      */
     void call(Caller caller, Command command, Args args) {
         if (scrutiny != null && scrutiny.answers(caller, command, args)) {
@@ -304,7 +298,7 @@ final class Dispatcher {
         }
     }
 
-    /** Goes on with a call of an earlier turn, whose client is parked; whether it has ended. */
+    /** Resumes the suspended command of a parked client. Returns true if it has finished. */
     boolean goOn(Connection client, BooleanSupplier piece) {
         assert depth == 0;
         long startNs = lastCallNs;
@@ -322,7 +316,7 @@ final class Dispatcher {
             client.blocking.spentNs += lastCallNs - startNs;
         }
         if (ended) {
-            engine.propagation().takeFed(); // what others did meanwhile is not the client's
+            engine.propagation().takeFed(); // earlier propagation does not belong to this client
             engine.propagation().end(true);
             progress.told();
             if (engine.propagation().takeFed()) {
@@ -332,13 +326,16 @@ final class Dispatcher {
         return ended;
     }
 
-    /** What the check at {@code stage} has against a command within the one that runs, or null. */
+    /** Runs one check for a nested command. Returns the rejection or null. */
     @Nullable
     Refusal judge(Check.Stage stage, Caller caller, Command command, Args args) {
         return gate.judge(nextCall(caller, command, args, false).request(), stage);
     }
 
-    /** There was no memory in the midst of something: whoever ran is ended, and what was going on is given up. */
+    /**
+     * Abandons the current request after heap exhaustion and closes its client. Rethrows the error if a command is
+     * still running or a value may be partially modified.
+     */
     void giveUp(OutOfMemoryError error) {
         if (depth > 0 || progress.isHalfChanged()) {
             throw error;
@@ -356,8 +353,8 @@ final class Dispatcher {
     }
 
     /**
-     * There was no memory in the midst of a call within the one that runs, which may go on, as a script does that
-     * catches it: not with a value that is half changed, and not with replicas that do not know of the change.
+     * Handles heap exhaustion in a nested call. A script can catch the error and continue, so a partial write crashes
+     * the node and an unpropagated one forces a full resync.
      */
     private void giveUpInner(OutOfMemoryError error) {
         if (progress.isHalfChanged()) {
@@ -379,7 +376,7 @@ final class Dispatcher {
     private CallOutcome run(EngineCall call, boolean mayWait) {
         Request request = call.request();
         if (depth == 0 && runsOthers(request.command())) {
-            engine.memoryCheck().beginUnit(); // before anything has begun, for this may find no memory itself
+            engine.memoryCheck().beginUnit(); // before any state changes, because this can run out of memory too
         }
         depth++;
         boolean outermost = depth == 1;
@@ -393,7 +390,7 @@ final class Dispatcher {
             if (othersRead) {
                 engine.time().beginUnit();
             }
-            engine.propagation().takeFed(); // what went out before, as of keys whose time had come, is not the client's
+            engine.propagation().takeFed(); // earlier propagation, such as expiry, does not belong to this client
         } else {
             othersRead &= (request.command().flags & CommandFlag.READONLY) != 0;
         }
@@ -407,7 +404,7 @@ final class Dispatcher {
             if (outermost
                     && othersRead
                     && out.isCut()
-                    && !wasCut) { // nothing has happened that the client must know of
+                    && !wasCut) { // only reads have run, so the whole reply can be replaced
                 throw CommandError.outOfMemory();
             }
         } catch (CommandError e) {
@@ -428,7 +425,7 @@ final class Dispatcher {
         lastCallNs = engine.clock().monotonicNs();
         long spentNs = lastCallNs - startNs + (outermost ? spentBeforeNs : 0);
         Blocking wait = request.client().blocking;
-        if (outcome != Outcomes.WAITING) { // else it is counted once it has its reply
+        if (outcome != Outcomes.WAITING) { // a blocked command is counted when it gets its reply
             boolean failed = account(request.command(), out, start, spentNs, call.isErrorCounted());
             if (failed
                     && request.caller().kind() == Caller.Kind.MASTER
@@ -449,7 +446,7 @@ final class Dispatcher {
         }
         boolean unseen = !request.again() || request.client().unread;
         if (unseen && (request.command().flags & CommandFlag.SKIP_MONITOR) == 0) {
-            show(request); // one that is made again was shown when it began to wait
+            show(request); // a retried command was already shown when it blocked
         }
         propagate(call, outermost);
         return outcome;
@@ -459,7 +456,6 @@ final class Dispatcher {
         return command.trait == CommandTrait.EXEC || command.trait == CommandTrait.SCRIPT;
     }
 
-    /** Shows a request to those who look on. */
     void show(Request request) {
         if (!monitors.isEmpty() && !engine.innerCalls().isForked()) {
             monitors.show(
@@ -494,7 +490,7 @@ final class Dispatcher {
         return propagationErrors;
     }
 
-    /** By the word that it begins with, if a blank follows soon; by {@code ERR} else. */
+    /** Counts an error under its first word, or under {@code ERR} if no space follows within the limit. */
     private void countError(RespWriter out, int start) {
         byte[] buffer = out.buffer();
         int limit = Math.min(out.length(), start + ERROR_CODE_LIMIT);
@@ -520,7 +516,7 @@ final class Dispatcher {
         }
     }
 
-    /** Lets {@code reply} answer the command of a client that waited, when no call does. */
+    /** Writes the reply of a blocked command that ends without a retry. */
     void answerLate(Blocking wait, Runnable reply) {
         Connection client = wait.client;
         int start = client.out.length();
@@ -544,7 +540,7 @@ final class Dispatcher {
         }
     }
 
-    /** Writes an error reply that no call wrote. */
+    /** Writes and counts an error reply outside any command. */
     void errorTo(Connection client, String error) {
         int start = client.out.length();
         client.out.error(error);
@@ -552,7 +548,7 @@ final class Dispatcher {
         client.touch();
     }
 
-    /** Asks for one thing in the name of somebody who has no connection; the reply as RESP2 bytes. */
+    /** Runs one command without a connection and returns the RESP2 reply. */
     byte[] ask(Caller.Kind kind, boolean administrative, int database, Args args) {
         Connection visitor = engine.clients().visitor(kind);
         if (administrative) {

@@ -1,17 +1,17 @@
 package io.clusterjar.engine;
 
 /**
- * How long the calls of a command took: counts of whole microseconds, exact at the bounds that
- * {@code LATENCY HISTOGRAM} shows, and to an eighth between them. The bounds lie a little above the powers of two from
- * 1024 ns on, for there end steps of Redis' own histogram.
+ * The latency histogram of one command, in whole microseconds. Counts are exact at the bounds of {@code LATENCY
+ * HISTOGRAM}, with eight buckets between two bounds. The bounds lie slightly above the powers of two from 1024 ns,
+ * where the buckets of Redis' HDR histogram end.
  */
 public final class Durations {
-    /** How many bounds there are, from a microsecond to a second. */
+    /** Number of bounds, from one microsecond to one second. */
     public static final int BOUNDS = 21;
 
     private static final int LEAST_BITS = 10;
     private static final long MOST_NS = 1_000_000_000;
-    /** Redis' histogram has 128 steps for each power of two; sixteen of them are one here. */
+    /** Redis has 128 buckets per power of two. One bucket here covers 16 of them. */
     private static final int FINE_BITS = 7;
 
     private static final int FINE_STEPS = 16;
@@ -34,18 +34,18 @@ public final class Durations {
         return (bits - LEAST_BITS) * STEPS + (fine + FINE_STEPS - 1) / FINE_STEPS;
     }
 
-    /** The greatest time that is counted in a step. */
+    /** Returns the largest duration in a bucket. */
     private static long lastNs(int step) {
         int bits = LEAST_BITS + step / STEPS;
         return (1L << bits) + ((long) step % STEPS * FINE_STEPS + 1 << bits - FINE_BITS) - 1;
     }
 
-    /** The bound at {@code index}, from 0 and less than {@link #BOUNDS}, in microseconds. */
+    /** Returns a bound. The index must be less than {@link #BOUNDS}. */
     public static long boundMicros(int index) {
         return lastNs(index * STEPS) / 1000;
     }
 
-    /** How many calls took no longer than the bound at {@code index}. */
+    /** Returns the number of calls up to and including the bound. */
     public long within(int index) {
         long sum = 0;
         for (int i = 0; i <= index * STEPS; i++) {
@@ -54,7 +54,7 @@ public final class Durations {
         return sum;
     }
 
-    /** The time in microseconds that {@code percent} of the calls, of which there is at least one, did not exceed. */
+    /** Returns a percentile. The histogram must not be empty. */
     public double percentileMicros(double percent) {
         long wanted = Math.max(1, (long) (percent / 100 * within(BOUNDS - 1) + 0.5));
         int step = 0;

@@ -31,22 +31,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine of one node: takes requests from connections, judges and runs them, wakes those who wait, lets keys
- * expire, hands what changed to the replicator. Single-threaded; everything from outside comes through its ports.
+ * The command engine of one node. It accepts connections, checks and runs requests, serves blocked clients, expires
+ * keys and propagates writes. It is single-threaded and reaches its environment only through {@link Ports}.
  *
- * <p>Replies gather while callbacks run. {@link #endTurn()}, called once after a batch of callbacks, lets replication
- * and persistence have their turn and then sends them all: no reply leaves before what it promises is on its way.
+ * <p>Replies are buffered while callbacks run. {@link #endTurn()} passes the writes to replication and the AOF before
+ * it sends any reply.
  */
 public final class Engine implements Net.StreamAcceptor {
-    /** Room for all commands of 7.2, so that the table of a new node need not grow. */
+    /** Large enough for all Redis 7.2 commands without resizing. */
     private static final int COMMAND_SLOTS = 512;
-    /** What the names begin with that sentinels give their connections. */
+    /** The prefix of the client names that sentinels use. */
     private static final String SENTINEL = "sentinel-";
 
     private static final byte[] DEL = Bytes.latin1("DEL");
     private static final byte[] UNLINK = Bytes.latin1("UNLINK");
 
-    /** What the engine sees of the world. */
+    /** The engine's interfaces to its environment. */
     public record Ports(Clock clock, Timers timers, RandomSource random, Memory memory) {}
 
     private final Ports ports;
@@ -86,16 +86,16 @@ public final class Engine implements Net.StreamAcceptor {
     private boolean closed;
 
     /**
-     * An engine without keys and clients, whose cron begins to run at once. It knows transactions; {@link #add} teaches
-     * it the rest.
+     * Creates an empty engine and starts its cron. Only the transaction commands are registered; {@link #add} registers
+     * others.
      */
     public Engine(Ports ports, ServerConfig config) {
         this(ports, config, config.flag(ConfigKey.CLUSTER_ENABLED) ? ServerMode.CLUSTER : ServerMode.STANDALONE);
     }
 
     /**
-     * As {@link #Engine(Ports, ServerConfig)}; one for a sentinel learns only the commands that sentinels know, and keeps
-     * the first of two with the same name.
+     * Creates an engine in the given mode. A sentinel engine registers only Sentinel's commands, and the first
+     * registration of a name wins.
      */
     public Engine(Ports ports, ServerConfig config, ServerMode mode) {
         this.mode = mode;
@@ -127,12 +127,11 @@ public final class Engine implements Net.StreamAcceptor {
         cron.start();
     }
 
-    /** Lets whatever is done at regular intervals rest, or go on: {@code DEBUG PAUSE-CRON}. */
+    /** Implements {@code DEBUG PAUSE-CRON}. */
     public void pauseCron(boolean paused) {
         cron.pause(paused);
     }
 
-    /** Whether whatever is done at regular intervals rests. */
     public boolean cronPaused() {
         return cron.isPaused();
     }
@@ -144,216 +143,196 @@ public final class Engine implements Net.StreamAcceptor {
         clients.settingsChanged();
     }
 
-    // ---- what the rooms above plug in
+    // ---- extension points
 
-    /** Knows the commands of {@code group} from now on. For those who build a node, before its first client comes. */
+    /** Registers a command group. Must be called before the first client connects. */
     public void add(CommandGroup group) {
         commands.add(group);
     }
 
-    /** Asks {@code check} at its stage from now on, in the place of the one that was asked there. */
+    /** Sets or replaces the check of a stage. */
     public void check(Check.Stage stage, Check check) {
         gate.set(stage, check);
     }
 
-    /** Says that something has changed by which a {@link Check} goes: this node's role, whether it can save, ... */
+    /** Must be called when state that a {@link Check} depends on changes, such as the role or a persistence error. */
     public void conditionsChanged() {
         gate.look();
         expiry.look();
     }
 
-    /** Asks {@code redirects} before every command with keys from now on, and about those who wait for keys. */
+    /** Sets the cluster check for commands with keys and for clients blocked on keys. */
     public void setRedirects(Redirects redirects) {
         this.redirects = redirects;
         gate.set(Check.Stage.SLOTS, redirects);
     }
 
-    /** Asks {@code replicator} for this node's role from now on. */
+    /** Sets the source of the replication state and installs the role checks. */
     public void setReplicator(Replicator replicator) {
         this.replicator = replicator;
         RoleChecks.addTo(gate, settings, replicator);
     }
 
-    /** Tells {@code feed}, after those that were added before, what changes from now on. */
+    /** Adds a propagation target. Targets are called in registration order. */
     public void addFeed(Feed feed) {
         propagation.add(feed);
     }
 
-    /** Tells the feeds what came from our master and has been applied. */
+    /** Forwards applied bytes of the master's stream to the propagation targets. */
     public void relay(byte[] bytes, int offset, int length) {
         propagation.relay(bytes, offset, length);
     }
 
-    /** Keys may have changed without the feeds being told. */
+    /** Reports that keys may have changed without propagation. Replicas need a full resync and the AOF a rewrite. */
     void loseTrack() {
         replicator.loseTrack();
         propagation.lostTrack();
     }
 
-    /** Says that all data were replaced otherwise than by commands. */
+    /** Reports that the data set was replaced without commands. */
     public void dataReplaced() {
         propagation.lostTrack();
     }
 
-    /** The same, by the snapshot of a master. */
+    /** Reports that the master's snapshot replaced the data set. */
     public void dataReceived() {
         dataReplaced();
         persistence.dataReceived();
     }
 
-    /** Does again what a log says, until it is closed, beginning in {@code database}. */
+    /** Starts replaying AOF commands in the given database. */
     public Replay replay(int database) {
         time.read();
         return new Replay(this, database);
     }
 
-    /**
-     * What was changed is being made to last: replies that are written from now on wait, and so do those of this turn.
-     * Requests go on being run.
-     */
+    /** Holds the replies of this and later iterations during an AOF fsync. Requests continue to run. */
     public void holdReplies() {
         clients.hold();
     }
 
-    /** Whether replies may be held: not while tests look at what becomes of single ones. */
+    /** Returns false while requests are intercepted, because request faults depend on when replies are sent. */
     public boolean mayHoldReplies() {
         return dispatcher.scrutiny() == null;
     }
 
-    /** What was changed when replies were held lasts now: those of then leave. */
+    /** Sends the held replies whose writes are now durable. */
     public void releaseReplies() {
         clients.release();
     }
 
-    /** Tells who watches how long something took that has a name in {@code LATENCY}. */
+    /** Reports an event to the latency monitor. */
     public void took(String event, long spentNs) {
         dispatcher.took(event, spentNs);
     }
 
-    /** Tells {@code listener}, whenever the ear that is returned is open, what becomes of keys. */
+    /** Adds a key listener. It receives events only while the returned registration is enabled. */
     public KeyEvents.Ear addKeyListener(KeyListener listener) {
         return keyEvents.add(listener);
     }
 
-    /** Asks {@code persistence} whether clients may write from now on. */
     public void setPersistence(Persistence persistence) {
         this.persistence = persistence;
     }
 
-    /** Sets the node's log. */
     public void setLog(NodeLog log) {
         this.log = log;
     }
 
-    /** Returns the node's log. */
     public NodeLog log() {
         return log;
     }
 
-    /** Sends keyspace notifications to {@code publisher} from now on. */
     public void setPublisher(Publisher publisher) {
         notifications.publisher(publisher);
     }
 
-    /** Tells {@code listener} about every call from now on: the slow log, client-side caching. */
     public void addCallListener(CallListener listener) {
         dispatcher.add(listener);
     }
 
-    /** Lets tests see single requests and act on them from now on; {@code libraries}: what clients are made with. */
+    /**
+     * Sets the request faults and journals.
+     *
+     * @param libraries returns the name of a client's library
+     */
     public void watch(Watchlist wanted, Function<Connection, String> libraries) {
         dispatcher.watch(wanted, libraries);
     }
 
-    /** The requests of clients that have no reply yet, as long as tests see requests. */
+    /** Returns the blocked requests, or an empty list unless requests are intercepted. */
     public List<Exchange> waitingRequests() {
         Scrutiny scrutiny = dispatcher.scrutiny();
         return scrutiny == null ? List.of() : scrutiny.waiting();
     }
 
-    // ---- what it is made of
+    // ---- components
 
-    /** The parameters. */
     public ServerConfig config() {
         return config;
     }
 
-    /** All databases. */
     public Keyspace databases() {
         return keyspace;
     }
 
-    /** The libraries of functions. */
     public Libraries libraries() {
         return libraries;
     }
 
-    /** Database {@code index}. */
     public Database database(int index) {
         return keyspace.db(index);
     }
 
-    /** The command table. */
     public CommandTable commands() {
         return commands;
     }
 
-    /** Counters. */
     public Stats stats() {
         return stats;
     }
 
-    /** Chance. */
     public RandomSource random() {
         return ports.random();
     }
 
-    /** Timers. */
     public Timers timers() {
         return ports.timers();
     }
 
-    /** What the node may claim of memory. */
     public Memory memory() {
         return ports.memory();
     }
 
-    /** The clock. */
     public Clock clock() {
         return ports.clock();
     }
 
-    /** Wall time in milliseconds as read last: at the beginning of a batch of requests, and by the cron. */
+    /** Returns the cached wall time, which is refreshed for each batch of requests and each cron run. */
     public long nowMs() {
         return time.nowMs();
     }
 
-    /** Monotonic time in milliseconds. */
     public long monotonicMs() {
         return time.monotonicMs();
     }
 
-    /** What the server is for. */
     public ServerMode mode() {
         return mode;
     }
 
-    /** Whether the node runs in cluster mode. */
     public boolean clusterEnabled() {
         return settings.clusterEnabled;
     }
 
-    /** Who may come in, and what he may do. */
     public Access access() {
         return access;
     }
 
-    /** Calls within the one that runs. */
     public InnerCalls innerCalls() {
         return innerCalls;
     }
 
-    /** Pauses in force. */
     public Pauses pauses() {
         return pauses;
     }
@@ -362,12 +341,10 @@ public final class Engine implements Net.StreamAcceptor {
         return time;
     }
 
-    /** What the node uses. */
     public UsedMemory usedMemory() {
         return usedMemory;
     }
 
-    /** Who closes clients that take too much. */
     public ClientEviction clientEviction() {
         return clientEviction;
     }
@@ -388,12 +365,10 @@ public final class Engine implements Net.StreamAcceptor {
         return watches;
     }
 
-    /** Clients that wait. */
     public Waiters waiters() {
         return waiters;
     }
 
-    /** What becomes of keys whose time has come. */
     public Expiry expiry() {
         return expiry;
     }
@@ -441,7 +416,7 @@ public final class Engine implements Net.StreamAcceptor {
 
     // ---- connections
 
-    /** Takes a client; {@link Net#listen} calls it. One too many is told so and closed. */
+    /** Accepts a client. A client beyond {@code maxclients} gets an error and is closed. */
     @Override
     public Connection onAccept(Stream stream) {
         time.read();
@@ -449,11 +424,11 @@ public final class Engine implements Net.StreamAcceptor {
         if (stream.isAdministrative()) {
             client.session.makeAdministrative(access().users().superuser());
         }
-        client.touch(); // it takes memory
+        client.touch(); // count it for client eviction
         return client;
     }
 
-    /** Takes a client that comes by a door for TLS. */
+    /** Accepts a client from a TLS listener. */
     public Connection acceptTls(Stream stream) {
         Connection client = onAccept(stream);
         client.usesTls(true);
@@ -461,63 +436,59 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     /**
-     * A connection without checks and replies, whose requests the caller feeds with {@link Connection#feed}: the link
-     * from our master. The caller ends it with {@link Connection#kill()}.
+     * Opens the connection for the master link, which has no checks or replies. The caller supplies its input with
+     * {@link Connection#feed} and ends it with {@link Connection#kill()}.
      *
-     * @param stream the link, for {@code CLIENT LIST}; the engine neither reads nor writes it
+     * @param stream used only for {@code CLIENT LIST}; the engine neither reads nor writes it
      */
     public Connection openMaster(Stream stream) {
         return clients.open(stream, Caller.Kind.MASTER);
     }
 
-    /** All connections in the order of their ids. */
+    /** Returns all connections in ID order. */
     public Collection<Connection> connections() {
         return clients.all();
     }
 
-    /** How many connections the cluster has beside them, which {@code maxclients} counts as well; 0 without one. */
+    /** Returns the number of cluster bus connections, which count towards {@code maxclients}. */
     public int clusterConnections() {
         Redirects cluster = redirects;
         return cluster == null ? 0 : cluster.connections();
     }
 
-    /** The connection with that id. */
     public @Nullable Connection connection(long id) {
         return clients.byId(id);
     }
 
-    /** Closes the replica {@code client} when {@code pendingBytes} of the stream are more than it may leave unread. */
+    /** Closes a replica whose pending stream exceeds its output buffer limit. */
     public void checkReplicaOutput(Connection client, long pendingBytes) {
         clients.checkOutput(client, pendingBytes);
     }
 
-    /** Requests are about to be run. */
     void startBatch() {
         time.read();
         dispatcher.startClock();
     }
 
-    /** Whether data are being loaded, so that there is no telling what the node has. */
+    /** Returns true during synchronous or asynchronous loading. */
     public boolean isLoading() {
         return replicator.loading() || replicator.loadingBeside();
     }
 
-    /** Bytes of the replication stream so far. */
+    /** Returns the replication offset. */
     public long streamOffset() {
         return replicator.offset();
     }
 
-    /** Whether this node is a replica. */
     public boolean isReplica() {
         return replicator.isReplica();
     }
 
     /**
-     * Runs a command for somebody who stands beside the node and has no connection ({@link Caller.Kind#GUEST}): judged
-     * as that of a client that may everything and reads from replicas, too; one that would wait answers as in a
-     * transaction.
+     * Runs a command for an {@linkplain Caller.Kind#GUEST in-process caller}. It is checked like an unrestricted
+     * {@code READONLY} client. Blocking commands behave as in a transaction.
      *
-     * @return the reply as RESP2 bytes, an error when it was refused
+     * @return the RESP2 reply
      */
     public byte[] execute(int database, Args args) {
         startBatch();
@@ -531,8 +502,8 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     /**
-     * Memory ran out in {@link #execute}, or after it. Whether all values are whole, so that the node can go on; what was
-     * going on is given up then.
+     * Abandons the current request after heap exhaustion in or after {@link #execute}. Returns true if the data is
+     * consistent and the node can continue.
      */
     public boolean survives(OutOfMemoryError error) {
         try {
@@ -543,14 +514,14 @@ public final class Engine implements Net.StreamAcceptor {
         }
     }
 
-    /** Runs a command for the node itself, whatever state it is in; nobody hears the reply. */
+    /** Runs a command for the node itself, without checks. The reply is discarded. */
     public void carryOut(int database, Args args) {
         startBatch();
         byte[] reply = dispatcher.ask(Caller.Kind.NODE, true, database, args);
         assert reply[0] != '-' : Bytes.text(reply);
     }
 
-    /** {@link #carryOut} what {@code client} has asked for: it is his own write, for which {@code WAIT} waits. */
+    /** Runs a command like {@link #carryOut} and counts it as the client's write for {@code WAIT}. */
     public void carryOutFor(Connection client, int database, Args args) {
         carryOut(database, args);
         client.lastWriteOffset(replicator.offset());
@@ -558,24 +529,24 @@ public final class Engine implements Net.StreamAcceptor {
 
     // ---- keys
 
-    /** Whose command is running; null when none is. */
+    /** Returns the client whose command is running, or null. */
     public @Nullable Connection running() {
         return dispatcher.running();
     }
 
-    /** Who changes keys now by a command of his own; null when a script does it for him, or nobody. */
+    /** Returns the client whose own command is running, or null inside a script or outside any command. */
     public @Nullable Connection changing() {
         return dispatcher.changing();
     }
 
-    /** Whether anybody hears of changed keys, so that it is worth copying the key. */
+    /** Returns true if key changes have any listener. Otherwise the key need not be copied. */
     boolean hearsChanges() {
         return !keyEvents.isIdle() || notifications.any();
     }
 
     /**
-     * Forgets all keys and functions, and what a command that is half done has changed, for a snapshot takes their place
-     * or the node begins anew; watchers hear it.
+     * Removes all keys and functions and the unpropagated writes of a suspended command, before a snapshot load or a
+     * reset. Key listeners are notified.
      */
     public void clear() {
         propagation.forgetSuspended();
@@ -585,8 +556,8 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     /**
-     * Ends the connections of sentinels, who come again, and forgets clients that have left, or do so before their turn
-     * comes: what they asked for in a life that is over, and what is still on its way, is not done any more.
+     * Ensures that no request from before a reset runs after it. Closes sentinels, which reconnect, and disconnected
+     * clients. The request of a blocked client is dropped if that client disconnects later.
      */
     public void leaveThoseOfBefore() {
         innerCalls.forgetWhatWaits();
@@ -599,7 +570,7 @@ public final class Engine implements Net.StreamAcceptor {
         }
     }
 
-    /** Has other keys and functions from now on, which lay ready; watchers hear it. */
+    /** Replaces all keys and functions with previously loaded ones. Key listeners are notified. */
     public void replaceData(Keyspace keys, Libraries functions) {
         keyEvents.flushing(keyspace.all());
         keyspace.take(keys);
@@ -608,14 +579,14 @@ public final class Engine implements Net.StreamAcceptor {
     }
 
     /**
-     * Lets go of keys that are another node's now. Replicas and the log are told, and so is whoever watches them; but for
-     * clients they are not deleted, and there is no event.
+     * Deletes keys whose slot now belongs to another node. The deletions are propagated and reach key listeners, but
+     * publish no keyspace notification.
      */
     public void letGo(int database, List<byte[]> keys) {
         startBatch();
         boolean amongOthers = propagation.isSuspended();
         if (amongOthers) {
-            propagation.resume(); // a script may have changed the same keys before, which others hear when it ends
+            propagation.resume(); // keep the order: a suspended script may have written the same keys
         }
         Database db = database(database);
         for (byte[] key : keys) {
@@ -628,7 +599,7 @@ public final class Engine implements Net.StreamAcceptor {
                         propagation.end(false);
                     }
                 }
-            } catch (OutOfMemoryError e) { // nobody says again that the others have to go
+            } catch (OutOfMemoryError e) { // continue, because nothing retries the remaining keys
                 ports.memory().await();
                 propagation.forget();
                 loseTrack();
@@ -639,7 +610,10 @@ public final class Engine implements Net.StreamAcceptor {
         }
     }
 
-    /** Removes a key that no command deletes, and tells all but clients: what has become of it is for an event to say. */
+    /**
+     * Removes a key outside a command, propagates the deletion and notifies key listeners. The caller publishes any
+     * keyspace notification.
+     */
     void remove(Database db, KeyEntry entry, byte[] key, boolean lazily) {
         if (lazily && MemoryUsage.isSlowToFree(entry)) {
             stats.lazilyFreed++;
@@ -649,12 +623,11 @@ public final class Engine implements Net.StreamAcceptor {
         keyEvents.vanished(db, key);
     }
 
-    /** Who notes the use of keys. */
     Accesses accesses() {
         return accesses;
     }
 
-    /** A pause may be over: those whom it held go on at the end of the turn. */
+    /** Schedules paused clients to retry at the end of the iteration. */
     private void pauseEnded() {
         if (!dispatcher.busy()) {
             startBatch();
@@ -662,21 +635,24 @@ public final class Engine implements Net.StreamAcceptor {
         innerCalls.retry();
     }
 
-    // ---- the turn
+    // ---- event loop
 
-    /** Ends a batch of callbacks, in the order that makes a reply a promise that is kept. */
+    /**
+     * Ends an event-loop iteration, like Redis' {@code beforeSleep}. Writes are propagated before they are
+     * acknowledged.
+     */
     public void endTurn() {
         if (closed) {
             return;
         }
-        waiters.serve(); // those whose keys have come
-        clients.runResumed(); // what they had sent while they waited
+        waiters.serve(); // clients whose keys are ready
+        clients.runResumed(); // requests that arrived while they were blocked
         clientEviction.makeRoom();
         dispatcher.endTurn();
         settle();
-        propagation.endOfTurn(); // logs are written, replicas are fed
-        keyEvents.endOfTurn(); // caches hear what is stale
-        clients.flush(); // and only now the replies leave
+        propagation.endOfTurn(); // write the AOF and feed the replicas
+        keyEvents.endOfTurn(); // send tracking invalidations
+        clients.flush(); // replies go last
         assert gate.isUpToDate();
     }
 
@@ -684,11 +660,11 @@ public final class Engine implements Net.StreamAcceptor {
         try {
             keyspace.settle();
         } catch (OutOfMemoryError e) {
-            ports.memory().await(); // the rest is as good as it is, and has its turn again
+            ports.memory().await(); // the data stays valid; the next iteration retries
         }
     }
 
-    /** Ends all connections and timers. */
+    /** Closes all connections and cancels all timers. */
     public void close() {
         if (closed) {
             return;

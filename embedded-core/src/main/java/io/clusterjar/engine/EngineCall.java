@@ -17,13 +17,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a command. Reused: one object for each depth of calls within calls ({@code EXEC}, scripts).
+ * The engine's implementation of {@link Call}. One instance is reused for each nesting depth ({@code EXEC}, scripts).
  *
- * <p>Handlers of the rooms above commands see more than {@link Call} shows: {@link #of} gives them the connection and
- * the engine.
+ * <p>Handlers that need the connection or the engine obtain it with {@link #of}.
  */
 public final class EngineCall implements Call {
-    /** What entries were found by is kept until they are used again, unless it is longer. */
+    /** Request buffers above this size are released after the call instead of being retained until the next one. */
     private static final int LONG_REQUEST_BYTES = 1 << 18;
 
     private final Engine engine;
@@ -46,21 +45,19 @@ public final class EngineCall implements Call {
         keys = new KeyAccess(engine, request);
     }
 
-    /** The call as the engine made it. */
     public static EngineCall of(Call call) {
         return (EngineCall) call;
     }
 
-    /** What is to be run by this call, or was run last. */
     Request request() {
         return request;
     }
 
-    /** Turns to what the request says now. */
+    /** Resets this object for the current request. */
     void begin(boolean mayWait) {
         this.mayWait = mayWait;
         Args words = request.args();
-        if (args != words) { // as in Request: mostly it is the same
+        if (args != words) { // avoids a GC write barrier, as in Request
             args = words;
         }
         Database selected = engine.database(request.session().database());
@@ -74,7 +71,7 @@ public final class EngineCall implements Call {
         wording.begin();
     }
 
-    /** Hands what the call changed to {@code propagation}. */
+    /** Propagates the changes of this call. */
     void propagate(Propagation propagation, boolean last, boolean wordsMayChange) {
         settle();
         engine.stats.unsavedChanges += dirty;
@@ -97,51 +94,46 @@ public final class EngineCall implements Call {
         }
     }
 
-    /** What it changed without a word is weighed. */
+    /** Updates the memory accounting of keys that were modified without a key event. */
     void settle() {
         if (dirty > 0) {
             keys.weighUntold(db);
         }
     }
 
-    // ---- for rooms above the commands
+    // ---- engine-level access
 
-    /** In whose name it runs. */
     public Caller caller() {
         return request.caller();
     }
 
-    /** The client for whom it runs. */
     public Connection connection() {
         return request.client();
     }
 
-    /** What the caller has said of himself. */
     public Session session() {
         return request.session();
     }
 
-    /** The engine. */
     public Engine engine() {
         return engine;
     }
 
-    /** Wall time in microseconds, the same during a whole transaction or script. */
+    /** Returns the wall time, which is frozen during a transaction or script. */
     public long nowUs() {
         return engine.dispatcher().nowUs();
     }
 
-    /** The command that runs. */
     public Command command() {
         return request.command();
     }
 
-    /** Shows it to those who look on before what it calls; for commands that are not shown by themselves. */
+    /** Shows the command to monitors before its nested commands. For commands flagged {@code SKIP_MONITOR}. */
     public void show() {
         engine.dispatcher().show(request);
     }
 
-    /** Says that its reply is an error of a call within it, which statistics know already. */
+    /** Marks the reply as the error of a nested call, which is already in the statistics. */
     public void errorIsCounted() {
         errorCounted = true;
     }
@@ -150,43 +142,43 @@ public final class EngineCall implements Call {
         return errorCounted;
     }
 
-    /** Whether {@code guard}, which says {@code no}, {@code yes} or {@code local}, allows the caller what it guards. */
+    /** Evaluates a {@code no}, {@code yes} or {@code local} parameter for the caller. */
     public boolean isAllowedBy(ConfigKey guard) {
         return CallerChecks.allows(config().text(guard), connection());
     }
 
-    /** Whether the caller may be made to wait: not within transactions and scripts. */
+    /** Returns false in transactions, scripts and in-process calls. */
     public boolean mayWait() {
         return mayWait;
     }
 
     /**
-     * The caller waits until {@link Engine#resume}. Ask {@link #mayWait()} before.
+     * Blocks the client until {@link Waiters#resume}. Requires {@link #mayWait()}.
      *
-     * @param timeoutMs 0 waits for ever
-     * @param onTimeout writes the reply to {@code connection().out()} when time is up; null when nothing but the
-     *     resumption ends the wait, {@code CLIENT UNBLOCK} included
+     * @param timeoutMs 0 for no timeout
+     * @param onTimeout writes the timeout reply to {@code connection().out()}; if null, {@code CLIENT UNBLOCK} cannot
+     *     end the wait either
      */
     public CallOutcome park(long timeoutMs, @Nullable Runnable onTimeout) {
         return park(timeoutMs, onTimeout, null);
     }
 
-    /** {@link #park(long, Runnable)}; {@code onEnd} hears that the wait is over, however it ended. */
+    /** Blocks like {@link #park(long, Runnable)}, and runs {@code onEnd} when the wait ends for any reason. */
     public CallOutcome park(long timeoutMs, @Nullable Runnable onTimeout, @Nullable Runnable onEnd) {
         engine.waiters().park(request.client(), timeoutMs, onTimeout, onEnd);
         return Outcomes.WAITING;
     }
 
     /**
-     * Runs a command within this one, as a transaction and a script do: the gate is not asked, nobody waits, and all
-     * that they change is one unit for replicas. The reply goes to the writer of {@code caller}: {@link #caller()}, or
-     * one {@link Caller#within} him.
+     * Runs a nested command without checks or blocking. All nested writes are propagated as one unit.
+     *
+     * @param caller {@link #caller()} or a {@linkplain Caller#within nested} caller; it receives the reply
      */
     public void run(Caller caller, Command command, Args args) {
         engine.dispatcher().call(caller, command, args);
     }
 
-    // ---- the call
+    // ---- call context
 
     @Override
     public Args args() {
@@ -231,7 +223,7 @@ public final class EngineCall implements Call {
         return engine.clusterEnabled();
     }
 
-    // ---- look-ups
+    // ---- lookups
 
     @Override
     public @Nullable KeyEntry readEntry(int word) {
@@ -263,7 +255,7 @@ public final class EngineCall implements Call {
         return keys.peek(db, args.buffer(), args.offset(word), args.length(word));
     }
 
-    // ---- changes
+    // ---- modifications
 
     @Override
     public KeyEntry put(int word, Value value, boolean keepTtl) {
@@ -370,7 +362,7 @@ public final class EngineCall implements Call {
     @Override
     public void flushedAll() {
         if (!engine.innerCalls().isForked() && engine.persistence().flushedAll()) {
-            // They are added when this call ends, and are none since the last save.
+            // These changes are already saved, so cancel the increment at the end of this call.
             engine.stats.unsavedChanges -= dirty;
         }
     }
@@ -381,10 +373,7 @@ public final class EngineCall implements Call {
         engine.keyEvents().replacing(second, first);
     }
 
-    /**
-     * Keys have come to {@code db} by other ways than {@link #put}: those who wait for them are served. Called after
-     * the change.
-     */
+    /** Signals clients blocked on keys that were added without {@link #put}. Called after the change. */
     @Override
     public void databaseFilled(Database filled) {
         engine.waiters().signalAll(filled);
@@ -402,7 +391,7 @@ public final class EngineCall implements Call {
         wording.also(Args.of(words));
     }
 
-    /** As {@link #propagateAlso}; the node's own log does not hear of this call. */
+    /** Propagates like {@link #propagateAlso}, but excludes this call from the AOF. */
     public void propagateToReplicas(byte[]... words) {
         wording.also(Args.of(words));
         wording.forReplicas();
@@ -413,7 +402,7 @@ public final class EngineCall implements Call {
         wording.nothing();
     }
 
-    // ---- waiting
+    // ---- blocking
 
     @Override
     public CallOutcome waitForKeys(int firstKey, int lastKey, ValueType type, long timeoutMs) {

@@ -11,23 +11,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes keys while the node uses more than {@code maxmemory}, by {@code maxmemory-policy}
- * (<a href="https://redis.io/docs/latest/develop/reference/eviction/">Key eviction</a>). As in Redis the best of a few keys drawn
- * by chance goes, and good ones that were seen are kept in mind.
+ * <a href="https://redis.io/docs/latest/develop/reference/eviction/">Key eviction</a> under {@code maxmemory-policy}.
+ * As in Redis, it samples random keys and keeps the best candidates in a pool.
  */
 final class Eviction {
-    /** How many keys are kept in mind. */
     private static final int CANDIDATES = 16;
-    /** {@code maxmemory-eviction-tenacity} from which there is no limit. */
+    /** The {@code maxmemory-eviction-tenacity} that removes the limit per run. */
     private static final int BOUNDLESS = 100;
 
-    /** A key that might go: the one of highest rank first. */
+    /** A pool entry. The highest rank is evicted first. */
     private record Candidate(KeyName name, long rank) {}
 
     private final Engine engine;
     private final Settings settings;
     private final RandomSource random;
-    private final List<Candidate> candidates = new ArrayList<>(); // the lowest rank first
+    private final List<Candidate> candidates = new ArrayList<>(); // in ascending rank
     private int nextDatabase;
     private boolean full;
 
@@ -37,20 +35,19 @@ final class Eviction {
         this.random = random;
     }
 
-    /** Whether there is a limit. */
     boolean isOn() {
         return settings.maxMemoryBytes > 0;
     }
 
-    /** Whether there was too little room when {@link #makeRoom} was called last. */
+    /** Returns true if the last {@link #makeRoom} could not free enough memory. */
     boolean isFull() {
         return full;
     }
 
     /**
-     * Removes keys until the node uses no more than it may, or has done enough for now; false when nothing is left that
-     * may go. In the midst of a script that others have their turn beside, all keys stay: replicas would hear of what went
-     * before they hear of what the script has written.
+     * Evicts keys until memory is within {@code maxmemory} or the limit per run is reached, like Redis'
+     * {@code performEvictions}. Returns false if no evictable key is left. Nothing is evicted while a script is
+     * suspended, because replicas would receive the deletions before the script's writes.
      */
     boolean makeRoom() {
         if (engine.innerCalls().isSuspended()) {
@@ -76,7 +73,6 @@ final class Eviction {
         return !full;
     }
 
-    /** Whether it is for this node to say which keys go, and now. */
     private boolean decides() {
         return !(engine.isReplica() && settings.replicaIgnoresMaxMemory)
                 && !engine.replicator().loading()
@@ -84,8 +80,7 @@ final class Eviction {
     }
 
     /**
-     * Redis stops after some microseconds, half a millisecond by default; as many keys are as good, and repeated runs
-     * are alike.
+     * Returns the key limit per run. Redis uses a time limit, 500 microseconds by default; a count is deterministic.
      */
     private static int mostAtOnce(int tenacity) {
         return tenacity >= BOUNDLESS
@@ -93,7 +88,7 @@ final class Eviction {
                 : tenacity <= 10 ? 16 + 50 * tenacity : (int) Math.min(1e9, 500 * Math.pow(1.15, tenacity - 10.0));
     }
 
-    /** Removes one key; whether there was one that may go. */
+    /** Evicts one key. Returns false if none is evictable. */
     private boolean evict() {
         if (settings.evictionPolicy.endsWith("-random")) {
             for (int i = 0; i < engine.databases().count(); i++) {
@@ -133,7 +128,7 @@ final class Eviction {
         return onlyExpiring() ? database.randomExpiring(random) : database.random(random);
     }
 
-    /** Looks at some keys of each database; whether there are any that may go. */
+    /** Samples each database. Returns false if no key is evictable. */
     private boolean look() {
         boolean any = false;
         for (Database database : engine.databases().all()) {
@@ -164,7 +159,7 @@ final class Eviction {
         }
     }
 
-    /** The higher, the sooner it goes: what was not used for long, is seldom used, or has not long to live. */
+    /** Returns the idle time, inverse frequency or inverse expiry time, depending on the policy. */
     private long rank(KeyEntry entry) {
         long nowMs = engine.nowMs();
         if (settings.evictionPolicy.endsWith("-ttl")) {

@@ -8,17 +8,17 @@ import io.clusterjar.time.RandomSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes keys whose time has come: when somebody looks them up, and in a cycle that samples those that expire.
+ * Key expiry: lazily on access, and actively in a sampling cycle.
  *
- * <p>A replica removes nothing by itself but what its own clients made: its master tells it what is gone. Until then
- * the key is missing for its clients and there for its master's stream.
+ * <p>A replica expires only keys written by its own clients. Other expired keys are hidden from clients, but stay
+ * visible to the replication stream until the master deletes them.
  */
 public final class Expiry {
-    /** Keys looked at in one round over a database. */
+    /** Keys sampled per round. */
     static final int SAMPLE = 20;
-    /** Rounds go on while more than this part of a sample, in percent, had expired. */
+    /** Sampling continues while more than this share of a sample has expired. */
     static final int ACCEPTED_STALE_PERCENT = 10;
-    /** Most keys looked at in one cycle: the bound that Redis sets by time. */
+    /** Maximum number of keys sampled per cycle. Redis uses a time limit instead. */
     static final int CYCLE_LIMIT = 20_000;
 
     private final Engine engine;
@@ -34,26 +34,29 @@ public final class Expiry {
         own = new OwnKeys(engine);
     }
 
-    /** This node's role may have changed, or whether its clients may write. */
+    /** Called when the role or {@code replica-read-only} may have changed. */
     void look() {
         own.look();
     }
 
-    /** Whether the cycle runs: {@code DEBUG SET-ACTIVE-EXPIRE}. */
+    /** Implements {@code DEBUG SET-ACTIVE-EXPIRE}. */
     public void active(boolean active) {
         this.active = active;
     }
 
-    /** Estimated part of the expiring keys whose time has come, in percent. */
+    /** Returns the estimated percentage of volatile keys that have expired. */
     public double stalePercent() {
         return stalePercent;
     }
 
-    /** Whether an entry that expires is as good as gone for {@code reader}; where this node decides, it is removed. */
+    /**
+     * Returns true if the entry has expired for this client, and deletes it where allowed, like Redis'
+     * {@code expireIfNeeded}.
+     */
     boolean isGone(Database db, KeyEntry entry, Connection reader, boolean forWriting) {
         boolean seesAll = reader.kind() == Caller.Kind.MASTER
                 || reader.kind()
-                        == Caller.Kind.NODE; // what it deletes has to go in a pause as well, as with its replicas
+                        == Caller.Kind.NODE; // its deletions must apply during a pause too, as they do on replicas
         if (!entry.isExpired(engine.nowMs()) || seesAll) {
             return false;
         }
@@ -66,12 +69,11 @@ public final class Expiry {
         return true;
     }
 
-    /** Whether an entry's time has come on a node that decides so itself; without any effect. */
+    /** Returns true if the entry has expired and this node is a master. Has no side effects. */
     boolean isPast(KeyEntry entry) {
         return entry.isExpired(engine.nowMs()) && !engine.isReplica();
     }
 
-    /** Removes an entry whose time has come. */
     void remove(Database db, KeyEntry entry) {
         byte[] key = entry.key();
         engine.stats.expiredKeys++;
@@ -79,7 +81,7 @@ public final class Expiry {
         engine.notifications().event(db.index(), key, KeyEvent.EXPIRED, "expired");
     }
 
-    /** Whether any key has a time to live, so that a cycle could find something. */
+    /** Returns true if any key has a TTL. */
     boolean hasWork() {
         for (int i = 0; i < engine.databases().count(); i++) {
             if (engine.database(i).expiresCount() > 0) {
@@ -89,7 +91,7 @@ public final class Expiry {
         return own.hasAny();
     }
 
-    /** One cycle over all databases. */
+    /** Runs one active expiry cycle over all databases. */
     void cycle() {
         if (!active || engine.replicator().loading() || engine.pauses().any()) {
             return;

@@ -5,17 +5,17 @@ import io.clusterjar.store.Keyspace;
 import java.util.function.BooleanSupplier;
 
 /**
- * A copy of the node's data on which one command goes on, as in a process that Redis forks: it sees the data as they
- * were, and neither the node nor anybody else sees what it does to them.
+ * A private copy of the data on which one command runs, like a forked Redis process. The command's changes are
+ * invisible to the node and its clients.
  */
 public final class Fork implements Continuation {
     private final Engine engine;
     private final Keyspace data;
 
     /**
-     * Copies all data, within this turn.
+     * Copies all data synchronously.
      *
-     * @throws CommandError when there is no memory for them
+     * @throws CommandError if there is not enough memory
      */
     public Fork(Engine engine) {
         this.engine = engine;
@@ -31,7 +31,7 @@ public final class Fork implements Continuation {
         engine.stats().forked(engine.clock().monotonicNs() - beganNs);
     }
 
-    /** Nothing of the node's own is half done. */
+    /** Does nothing, because the node's own data is not affected. */
     @Override
     public void suspend() {}
 
@@ -51,7 +51,7 @@ public final class Fork implements Continuation {
         }
     }
 
-    /** Each piece sees the time anyway. */
+    /** Does nothing, because each step reads the clock. */
     @Override
     public void catchUp() {}
 

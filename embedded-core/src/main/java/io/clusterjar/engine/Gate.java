@@ -4,25 +4,24 @@ import io.clusterjar.engine.Check.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether a request runs, by asking every check that has something to say about such requests now, in the order
- * of their stages. It only judges: who asked it answers the client and counts.
+ * The ordered checks that decide whether a request may run. The caller writes the error reply and updates the
+ * statistics.
  */
 final class Gate {
     private static final Stage[] STAGES = Stage.values();
 
     private final @Nullable Check[] checks = new Check[STAGES.length];
-    /** By stage: the flags of the requests that are asked about. */
+    /** The cached flag mask of each stage. */
     private final int[] concerns = new int[STAGES.length];
-    /** All of them together: a request that has none of these flags passes at once. */
+    /** The union of all masks. A request with none of these flags passes immediately. */
     private int concernsOfAll;
 
-    /** Puts a check in its place. */
     void set(Stage stage, Check check) {
         checks[stage.ordinal()] = check;
         look();
     }
 
-    /** What the checks go by has changed. */
+    /** Reloads the cached masks. */
     void look() {
         concernsOfAll = 0;
         for (int i = 0; i < checks.length; i++) {
@@ -32,7 +31,7 @@ final class Gate {
         }
     }
 
-    /** Whether nobody has changed what a check goes by and kept it to himself. */
+    /** Asserts that the cached masks are current. */
     boolean isUpToDate() {
         for (int i = 0; i < checks.length; i++) {
             Check check = checks[i];
@@ -43,12 +42,12 @@ final class Gate {
         return true;
     }
 
-    /** Whether any check has something to say about requests with these flags now. */
+    /** Returns true if any check currently applies to these flags. */
     boolean concerns(int flags) {
         return (flags & concernsOfAll) != 0;
     }
 
-    /** What the check at one stage has against {@code request}, or null. */
+    /** Runs one stage. Returns the rejection or null. */
     @Nullable
     Refusal judge(Request request, Stage stage) {
         Check check = checks[stage.ordinal()];
@@ -56,7 +55,7 @@ final class Gate {
         return asked && !request.caller().isObeyed() ? check.judge(request) : null;
     }
 
-    /** The first reason not to run {@code request}, or null. */
+    /** Returns the first rejection, or null. */
     @Nullable
     Refusal judge(Request request) {
         int concerned = request.flags() & concernsOfAll;
@@ -65,7 +64,7 @@ final class Gate {
         }
         Check slots = checks[Stage.SLOTS.ordinal()];
         if (concerned == Request.KEYED && slots != null) {
-            return slots.judge(request); // a healthy node of a cluster: no other check looks for keys
+            return slots.judge(request); // fast path for a healthy cluster node; no other check uses KEYED
         }
         for (int i = 0; i < checks.length; i++) {
             Check check = checks[i];

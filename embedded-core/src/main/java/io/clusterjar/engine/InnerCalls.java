@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that a command makes, as a script does: each in the name of a {@link Caller#within}. The gate is not asked as a
- * whole, for scripts have rules of their own; they ask {@link #judge single checks}. Nobody waits, and all that the
- * calls change is one unit for replicas.
+ * Support for commands that call other commands, such as scripts, through a {@linkplain Caller#within nested caller}.
+ * Scripts have their own rules and therefore run {@linkplain #judge individual checks}. Nested calls never block, and
+ * their writes are propagated as one unit.
  */
 public final class InnerCalls implements Continuation {
     private final Engine engine;
@@ -29,7 +29,7 @@ public final class InnerCalls implements Continuation {
         this.engine = engine;
     }
 
-    /** Whether any check has something to say about {@code command} as things stand; mostly none has. */
+    /** Returns true if any check currently applies to the command. */
     public boolean isJudged(Caller caller, Command command) {
         return engine.gate().concerns(command.flags | Request.ANY) || caller.isRestricted();
     }
@@ -44,27 +44,30 @@ public final class InnerCalls implements Continuation {
         allowsNoScriptCommands = allowed;
     }
 
-    /** What the check at {@code stage} has against a call, or null. */
+    /** Runs one check. Returns the rejection or null. */
     public @Nullable Refusal judge(Check.Stage stage, Caller caller, Command command, Args args) {
         return engine.dispatcher().judge(stage, caller, command, args);
     }
 
     /**
-     * Runs a command; the reply goes to the writer of {@code caller}. Where memory runs out and the node can go on, an
-     * {@link OutOfMemoryError} says so.
+     * Runs a command and writes the reply to the caller's writer.
+     *
+     * @throws OutOfMemoryError if the heap is exhausted but the node can continue
      */
     public void run(Caller caller, Command command, Args args) {
         engine.dispatcher().call(caller, command, args);
     }
 
-    /** Whether there is memory to tell replicas and the log more than the unit has changed so far. */
+    /** Returns true if there is enough memory to propagate further writes of this unit. */
     public boolean canTellMore() {
         return engine.propagation().hasRoom(engine.memory());
     }
 
-    // ---- commands that go on in another turn
+    // ---- suspended commands
 
-    /** Whether a command is half done: what it has changed must not be saved, sent or served to those who wait. */
+    /**
+     * Returns true if a command is suspended. Its changes must not be saved, replicated or served to blocked clients.
+     */
     public boolean isSuspended() {
         return suspended;
     }
@@ -79,22 +82,21 @@ public final class InnerCalls implements Continuation {
         blocksEvents = blocks;
     }
 
-    /** Whether a command is half done that would keep Redis from reading any request. */
+    /** Returns true during a suspended script or {@code MIGRATE}, when Redis would read no requests. */
     boolean keepBusy() {
         return suspended || engine.pauses().any(Pauses.Purpose.MIGRATE);
     }
 
-    /** Whether it is a command of {@code client} that is half done. */
     boolean isSuspendedFor(Connection client) {
         return suspendedFor == client;
     }
 
-    /** Whether a command that is half done has changed something that is in no stream yet. */
+    /** Returns true if a suspended command has writes that are not propagated yet. */
     public boolean holdsBack() {
         return engine.propagation().holdsBack();
     }
 
-    /** Runs {@code action} as soon as no command is half done; now, if none is. */
+    /** Runs the action now, or when the suspended command finishes. */
     public void whenWhole(Runnable action) {
         if (suspended) {
             afterwards.add(action);
@@ -103,12 +105,12 @@ public final class InnerCalls implements Continuation {
         }
     }
 
-    /** The node begins anew: what waited for a command to end belongs to a life that is over. */
+    /** Drops the deferred actions when the node is reset. */
     void forgetWhatWaits() {
         afterwards.clear();
     }
 
-    /** Whether what runs now runs on a {@link Fork}, and so must change nothing but its data. */
+    /** Returns true while a command runs on a {@link Fork}. It must then change nothing but the copied data. */
     public boolean isForked() {
         return forked;
     }
@@ -130,7 +132,7 @@ public final class InnerCalls implements Continuation {
         suspendedAtUs = engine.time().unitUs();
     }
 
-    /** Time has stood still for the command, and what it changes in all its turns is one unit. */
+    /** Resumes the command with its frozen time. The writes of all its steps form one unit. */
     @Override
     public void goOn(Connection client, BooleanSupplier piece) {
         engine.startBatch();
@@ -163,12 +165,12 @@ public final class InnerCalls implements Continuation {
         suspendedAtUs = engine.time().unitUs();
     }
 
-    /** Runs {@code visit} at the next {@link #retry}, before clients have their turn. */
+    /** Runs the task at the next {@link #retry}, before any client. */
     public void atRetry(Runnable visit) {
         visits.add(visit);
     }
 
-    /** Lets those try again whom a check has told {@link Refusal#later}, and our master's stream go on. */
+    /** Resumes the clients postponed by {@link Refusal#later} and the master link. */
     public void retry() {
         if (!visits.isEmpty()) {
             List<Runnable> due = visits;
@@ -186,12 +188,12 @@ public final class InnerCalls implements Continuation {
         }
     }
 
-    /** Tells those who hear of calls that {@code client} was not allowed something. */
+    /** Notifies call listeners of an ACL denial. */
     public void denied(Connection client, Denial.Context context, Denial denial) {
         engine.dispatcher().denied(client, context, denial);
     }
 
-    /** Counts a call that was refused with {@code error}; {@code command} is null when there is none of that name. */
+    /** Counts a rejected call. The command is null if it is unknown. */
     public void refused(@Nullable Command command, String error) {
         if (command != null) {
             command.rejected++;

@@ -10,23 +10,22 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one call finds and changes keys: those whose time has come are gone for it, each use is noted, and what changed is
- * weighed again. Reused with its call.
+ * Key lookups and updates for one call, with lazy expiry, LRU/LFU tracking and memory accounting. Reused with its call.
  */
 final class KeyAccess {
     private static final int REUSED_ENTRIES = 8;
 
     private final Engine engine;
     private final Request request;
-    /** What keys are found with, used again by each call: so a look-up leaves nothing to the collector. */
+    /** Reusable lookup results, so that a lookup allocates nothing. */
     private final KeyEntry[] entries = new KeyEntry[REUSED_ENTRIES];
 
     private int entriesUsed;
-    /** The key that was looked up for writing last, so that its new value is no second use of it. */
+    /** The key last looked up for writing. Storing its new value must not count as a second access. */
     private @Nullable KeyEntry usedForWriting;
-    /** The key that was looked up for writing or stored last, if it is still there: mostly it is said to be changed next. */
+    /** The key last looked up for writing or stored. It is usually the next one reported as changed. */
     private @Nullable KeyEntry written;
-    /** Whether it was said of any key that it was changed. */
+    /** True if the call has reported any key as changed. */
     private boolean weighed;
 
     KeyAccess(Engine engine, Request request) {
@@ -36,7 +35,6 @@ final class KeyAccess {
         Arrays.setAll(entries, i -> new KeyEntry(any));
     }
 
-    /** The next call begins. */
     void begin() {
         weighed = false;
         usedForWriting = null;
@@ -44,7 +42,7 @@ final class KeyAccess {
         entriesUsed = 0;
     }
 
-    /** Forgets what keys were found by, which was long. */
+    /** Releases the references to a large request buffer. */
     void letGo() {
         usedForWriting = null;
         written = null;
@@ -53,7 +51,7 @@ final class KeyAccess {
         }
     }
 
-    // ---- look-ups
+    // ---- lookups
 
     private @Nullable KeyEntry find(Database in, byte[] buffer, int offset, int length) {
         if (entriesUsed == REUSED_ENTRIES) {
@@ -66,7 +64,10 @@ final class KeyAccess {
         return entry;
     }
 
-    /** Finds a key to be read; {@code told} says whether those who want to are notified when it is missing. */
+    /**
+     * Looks up a key for reading, like Redis' {@code lookupKeyRead}. {@code notifyMiss} enables the {@code keymiss}
+     * event.
+     */
     @Nullable
     KeyEntry read(Database in, byte[] buffer, int offset, int length, boolean told) {
         KeyEntry entry = find(in, buffer, offset, length);
@@ -103,14 +104,14 @@ final class KeyAccess {
         return entry;
     }
 
-    /** {@code TOUCH} is a use of a key even for clients that make none otherwise. */
+    /** {@code TOUCH} counts as an access even under {@code CLIENT NO-TOUCH}. */
     private void use(KeyEntry entry) {
         if (!request.session().noTouch() || request.command().has(CommandFlag.ALWAYS_TOUCHES)) {
             engine.accesses().used(entry);
         }
     }
 
-    /** Finds a key without any effect. */
+    /** Looks up a key without side effects. */
     @Nullable
     KeyEntry peek(Database in, byte[] buffer, int offset, int length) {
         KeyEntry entry = find(in, buffer, offset, length);
@@ -118,22 +119,19 @@ final class KeyAccess {
         return entry != null && entry.isExpired(engine.nowMs()) && !seesAll ? null : entry;
     }
 
-    // ---- changes
+    // ---- modifications
 
-    /**
-     * Gives a key a value. One whose time has come is gone, and its going told, before another takes its name: no time
-     * to live is left to keep.
-     */
+    /** Sets a key. An expired key is first deleted and its expiry propagated, so its TTL is not kept. */
     KeyEntry put(Database in, byte[] buffer, int offset, int length, Value value, boolean keepTtl) {
         KeyEntry old = find(in, buffer, offset, length);
         if (old != null
                 && old.expireAtMs() != KeyEntry.NEVER
                 && engine.expiry().isGone(in, old, request.client(), true)) {
-            old = in.find(buffer, offset, length); // a pause or a master may have kept it
+            old = in.find(buffer, offset, length); // it is not deleted during a pause or on a replica
         }
         if (old != null) {
             if (usedForWriting == null || !usedForWriting.isSameAs(old)) {
-                use(old); // as Redis does, who looks for the key only now
+                use(old); // as in Redis, which looks the key up at this point
             }
             in.replace(old, value, keepTtl);
             written = old;
@@ -156,7 +154,7 @@ final class KeyAccess {
         return in.remove(buffer, offset, length);
     }
 
-    /** Looks again what a key takes that was changed. */
+    /** Updates the memory accounting of a modified key. */
     void weigh(Database in, byte[] buffer, int offset, int length) {
         weighed = true;
         KeyEntry entry = written;
@@ -168,7 +166,9 @@ final class KeyAccess {
         }
     }
 
-    /** The same for the keys of a call that changed them without a word: groups of streams do not count. */
+    /**
+     * Updates the memory accounting of the call's keys if it reported none as changed, as consumer group commands do.
+     */
     void weighUntold(Database in) {
         if (weighed) {
             return;

@@ -1,25 +1,23 @@
 package io.clusterjar.engine;
 
 /**
- * Something long that a node loads before it takes part in anything, in pieces, between which it hears its clients. The
- * node's own thread only.
+ * An incremental load of the data set at start-up. The node answers clients between steps. Used on the node's thread
+ * only.
  */
 public interface Load extends AutoCloseable {
-    /** What clients hear meanwhile, whose commands need the data. */
+    /** The reply to commands that need the data. */
     String REFUSAL = "LOADING Redis is loading the dataset in memory";
 
     /**
-     * Loads on, some {@code bytes}.
+     * Loads approximately the given number of bytes.
      *
-     * @return whether that was all; then it is closed
-     * @throws RuntimeException when it cannot be loaded, as with damage; the message names file and byte
+     * @return true if the load is complete, in which case it is also closed
+     * @throws RuntimeException if the data cannot be loaded; the message names the file and the offset
      */
     boolean load(long bytes);
 
-    /** How many bytes there are in all. */
     long totalBytes();
 
-    /** How many of them are loaded. */
     long loadedBytes();
 
     /** Returns the number of keys and AOF commands that were read, for {@code key-load-delay}. */
@@ -27,7 +25,7 @@ public interface Load extends AutoCloseable {
         return 0;
     }
 
-    /** Gives it up. Closing twice is fine. */
+    /** Aborts the load. Idempotent. */
     @Override
     void close();
 }

@@ -7,20 +7,19 @@ import io.clusterjar.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Long replies take turns. When there is no memory for one, because others are owed theirs, its client waits until they
- * have read them; and a turn of the node that has taken {@value #TURN_MS} ms begins none, so that short requests of
- * others are answered in between. This is for commands that only read, which can be begun again: they end as soon as
- * their reply finds no room. When nobody reads what he is owed, or nobody is owed anything any more, they are refused.
+ * A scheduler for large replies to read-only commands. Such a command is aborted and later retried if there is no
+ * memory for its reply until other clients have read theirs. It is also postponed once an iteration has taken
+ * {@value #TURN_MS} ms, so that short requests are served in between. It fails with an OOM error if no client reads its
+ * output, or if no output is left to free.
  *
- * <p>Replies below {@link Memory#SMALL_BYTES} never ask.
+ * <p>Replies below {@link Memory#SMALL_BYTES} are exempt.
  */
 final class LongReplies {
     private static final long TURN_MS = 20;
-    /** How often it is looked whether there is room. */
     private static final long LOOK_MS = 10;
-    /** How long nobody may have read anything before those who wait are refused. */
+    /** Time without any client reading its output after which waiting commands fail. */
     private static final long PATIENCE_MS = 1000;
-    /** The same when nobody has anything left to read: time to collect what was let go. */
+    /** The same timeout when no output is pending. It leaves time for garbage collection. */
     private static final long GRACE_MS = 200;
 
     private static final class Waiting {
@@ -35,26 +34,26 @@ final class LongReplies {
 
     private final Engine engine;
     private final OutputLimits limits;
-    /** First come, first served: the others wait until the first has his reply. */
+    /** Only the first client is retried; the others wait until it has its reply. */
     private final Fifo<Waiting> waiting = new Fifo<>();
 
     private Timers.@Nullable Timer timer;
-    /** Whether the first makes his call again in this turn. */
+    /** True if the first client is retried in this iteration. */
     private boolean trying;
-    /** Whether he is refused when there is still no room: it would be in vain to wait on. */
+    /** True if the retried command fails instead of waiting again. */
     private boolean lastTry;
 
-    /** To whom memory was lent last in this turn. */
+    /** The client that last obtained memory in this iteration. */
     private @Nullable Connection borrower;
 
-    /** How a command was ended whose reply found no room, and how much that wanted. */
+    /** The error thrown to abort a command for a later retry. */
     private @Nullable CommandError ended;
 
     private long neededBytes;
-    /** Whether it was but too late for it. */
+    /** True if the command was aborted for fairness, not for lack of memory. */
     private boolean late;
 
-    /** What clients had not read when it was looked last, and when they had read something. */
+    /** Total unread output at the last poll. */
     private long owedBytes;
 
     private long progressMs;
@@ -64,7 +63,7 @@ final class LongReplies {
         this.limits = limits;
     }
 
-    /** What the replies of a client may claim. */
+    /** Returns the memory budget for a client's replies. */
     Memory memoryOf(Connection client) {
         return new Memory() {
             @Override
@@ -79,7 +78,10 @@ final class LongReplies {
         };
     }
 
-    /** Lends memory for a reply; ends the command of a client that can wait for it, and be done again. */
+    /**
+     * Returns true if the reply may allocate the bytes. Otherwise aborts a retryable command by throwing, or returns
+     * false.
+     */
     boolean lends(Connection client, long bytes) {
         boolean repeatable = engine.dispatcher().onlyReads(client);
         late = repeatable && (isBehindOthers(client) || isTurnLong(client));
@@ -107,12 +109,11 @@ final class LongReplies {
         return borrower != null && borrower != client && engine.dispatcher().turnNs() > TURN_MS * 1_000_000;
     }
 
-    /** The replies of a turn are on their way. */
     void endOfTurn() {
         borrower = null;
     }
 
-    /** Whether the client of a call that has ended in {@code error} waits now, so that it is made again. */
+    /** Postpones the command if {@link #lends} threw this error and the client can wait. Returns true if it did. */
     boolean postpones(EngineCall call, CommandError error) {
         if (error != ended) {
             return false;
@@ -141,7 +142,6 @@ final class LongReplies {
         return true;
     }
 
-    /** What all clients have not read. */
     private long owedBytes() {
         long bytes = 0;
         for (Connection client : engine.connections()) {
@@ -156,7 +156,7 @@ final class LongReplies {
         }
     }
 
-    /** Lets the first make his call again when there is room. */
+    /** Retries the first waiting command if memory is available or the timeout has passed. */
     private void look() {
         timer = null;
         engine.time().read();
@@ -169,7 +169,7 @@ final class LongReplies {
             engine.memory().released();
         }
         owedBytes = owed;
-        if (trying) { // and he was not sent back
+        if (trying) { // the retry did not block again
             trying = false;
             waiting.remove();
         }
@@ -182,7 +182,7 @@ final class LongReplies {
         }
         lastTry = nowMs - progressMs > (owed > Memory.SMALL_BYTES ? PATIENCE_MS : GRACE_MS);
         if (lastTry && first.client.outputBytes() > Memory.SMALL_BYTES) {
-            limits.close(first.client); // he is one of those who do not read
+            limits.close(first.client); // this client is itself not reading
         } else if (lastTry || engine.memory().lends(first.neededBytes)) {
             trying = true;
             engine.waiters().roomFound(first.client);

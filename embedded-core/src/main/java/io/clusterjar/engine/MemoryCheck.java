@@ -6,9 +6,9 @@ import io.clusterjar.command.CommandFlag;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether there is memory for what makes the data larger, or the queue of a transaction: in the JVM, and within
- * {@code maxmemory}, for which keys may have to go. The first is found out for all requests that come together, not for
- * each; while there is enough and no limit, no request is asked about.
+ * The OOM check for commands that grow the data or a transaction queue. It covers both the JVM heap and
+ * {@code maxmemory}, and triggers eviction. The heap is checked once per batch of requests. With enough heap and no
+ * {@code maxmemory}, requests skip this check.
  */
 final class MemoryCheck implements Check {
     private static final Refusal OOM = Refusal.of(CommandError.outOfMemory().text());
@@ -24,7 +24,7 @@ final class MemoryCheck implements Check {
         this.eviction = eviction;
     }
 
-    /** Requests of so many bytes, or a part of them, are about to be run. */
+    /** Evicts keys and checks the heap before newly received bytes are processed. */
     void coming(int bytes) {
         eviction.makeRoom();
         boolean now = !memory.keeps(bytes);
@@ -34,12 +34,12 @@ final class MemoryCheck implements Check {
         }
     }
 
-    /** Whether there was too little when requests came last. */
+    /** Returns true if the heap was low at the last read. */
     boolean isScarce() {
         return scarce;
     }
 
-    /** A script or a transaction begins. No key goes in its midst, so what it may do is found out now. */
+    /** Evicts keys before a script or transaction, because none is evicted while it runs. */
     void beginUnit() {
         eviction.makeRoom();
     }
@@ -61,7 +61,8 @@ final class MemoryCheck implements Check {
         if (!grows) {
             return null;
         }
-        if (scarce && request.caller().kind() != Caller.Kind.GUEST) { // he is the application, for which memory is kept
+        // the heap reserve exists for the application itself
+        if (scarce && request.caller().kind() != Caller.Kind.GUEST) {
             return OOM;
         }
         return full ? OOM : null;

@@ -16,11 +16,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that is there now, as tests look at it: patterns meet the whole of it. What is kept of it is copied when that
- * is asked for.
+ * A view of a request that is being processed. Patterns match the complete request; truncated copies are made only on
+ * demand.
  */
 final class MetRequest implements Asked {
-    /** How much is kept of a request with many or long words; what is longer is cut. */
+    /** Limits for the copies in the journal. */
     private static final int MAX_WORDS = 128;
 
     private static final int MAX_WORD_BYTES = 1024;
@@ -64,7 +64,6 @@ final class MetRequest implements Asked {
 
     // ---- keys
 
-    /** Which of its words are keys. */
     private int[] keyWords() {
         int[] found = keyWords;
         if (found == null) {
@@ -99,13 +98,13 @@ final class MetRequest implements Asked {
         return Arrays.stream(keyWords()).limit(MAX_WORDS).mapToObj(this::copy).toList();
     }
 
-    /** The slot of its first key; -1 without keys. */
+    /** Returns the slot of the first key, or -1. */
     int slot() {
         int[] found = keyWords();
         return found.length == 0 ? -1 : Slots.slotOf(args.buffer(), args.offset(found[0]), args.length(found[0]));
     }
 
-    // ---- words
+    // ---- arguments
 
     private BitSet secrets() {
         BitSet found = secrets;
@@ -143,7 +142,7 @@ final class MetRequest implements Asked {
         return Arrays.copyOfRange(args.buffer(), offset, offset + Math.min(MAX_WORD_BYTES, args.length(word)));
     }
 
-    // ---- who asks
+    // ---- client
 
     @Override
     public String clientName() {

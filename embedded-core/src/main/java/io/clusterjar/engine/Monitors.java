@@ -9,7 +9,7 @@ import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Clients that see every command: {@code MONITOR}. */
+/** The clients in {@code MONITOR} mode. */
 final class Monitors {
     private final Set<Connection> clients = new LinkedHashSet<>();
 
@@ -25,7 +25,10 @@ final class Monitors {
         return clients.isEmpty();
     }
 
-    /** Shows a command that has run, or begins to wait; those for administrators are too dangerous to be shown. */
+    /**
+     * Sends a command that has run or blocked to all monitors. Administrative commands are omitted for security, as in
+     * Redis.
+     */
     void show(Caller from, Command command, Args args, long nowUs) {
         if ((command.flags & CommandFlag.ADMIN) != 0) {
             return;
@@ -49,7 +52,7 @@ final class Monitors {
         }
         String text = line.toString();
         for (Connection client : clients) {
-            if (!client.isMute()) { // no push, but an endless reply
+            if (!client.isMute()) { // monitor output is a reply, not a push, so CLIENT REPLY applies
                 client.pushOut().status(text);
             }
         }

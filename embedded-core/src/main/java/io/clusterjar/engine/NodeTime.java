@@ -2,18 +2,15 @@ package io.clusterjar.engine;
 
 import io.clusterjar.time.Clock;
 
-/**
- * The time as the engine of one node reads it: the wall clock once for each batch of requests, so that all of them live
- * in one moment.
- */
+/** The cached wall time of one node. It is read once per batch, so all requests of a batch see the same time. */
 final class NodeTime {
     private static final long UNKNOWN = Long.MIN_VALUE;
 
     private final Clock clock;
     private long nowMs;
-    /** What the transaction or script that runs takes for the time, in microseconds, once it has asked. */
+    /** The frozen time of the running transaction or script, set on first use. */
     private long unitUs = UNKNOWN;
-    /** What the last one was told, and in which millisecond. */
+    /** The value last returned by {@link #unitUs()}. */
     private long toldUs = UNKNOWN;
 
     private long toldAtMs = UNKNOWN;
@@ -23,25 +20,24 @@ final class NodeTime {
         read();
     }
 
-    /** Looks at the wall clock. */
     void read() {
         nowMs = clock.nowMs();
     }
 
-    /** Goes back to what was read before: for a command that goes on, whose time stands still. */
+    /** Restores the frozen time of a resumed command. */
     void set(long wallMs, long wallUs) {
         nowMs = wallMs;
         unitUs = wallUs;
     }
 
-    /** A transaction or a script begins, or goes on and sees that time has passed. */
+    /** Clears the frozen time when a transaction or script starts or must see the current time. */
     void beginUnit() {
         unitUs = UNKNOWN;
     }
 
     /**
-     * Wall time in microseconds for the transaction or script that runs, within the millisecond that it lives in. No two
-     * are told the same, even where the clock stands, for scripts make names of it that must not come again.
+     * Returns the frozen time of the running transaction or script, normally within the cached millisecond. The values
+     * are strictly increasing even on a frozen clock, because scripts derive unique names from them.
      */
     long unitUs() {
         if (unitUs == UNKNOWN) {
@@ -61,12 +57,10 @@ final class NodeTime {
         toldUs = unitUs;
     }
 
-    /** Wall time in milliseconds as read last. */
     long nowMs() {
         return nowMs;
     }
 
-    /** Monotonic time in milliseconds, as it is now. */
     long monotonicMs() {
         return clock.monotonicNs() / 1_000_000;
     }

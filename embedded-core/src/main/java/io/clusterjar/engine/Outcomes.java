@@ -2,11 +2,11 @@ package io.clusterjar.engine;
 
 import io.clusterjar.command.CallOutcome;
 
-/** The outcomes that are no reply. */
+/** The call outcomes without a reply. */
 final class Outcomes {
-    /** The client waits: for keys or until it is resumed. */
+    /** The client is blocked. */
     static final CallOutcome WAITING = CallOutcome.internal("WAITING");
-    /** There is nothing to say. */
+    /** The command has no reply. */
     static final CallOutcome SILENT = CallOutcome.internal("SILENT");
 
     private Outcomes() {}

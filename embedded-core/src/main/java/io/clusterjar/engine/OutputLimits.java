@@ -4,14 +4,14 @@ import io.clusterjar.base.Memory;
 import java.util.List;
 
 /**
- * {@code client-output-buffer-limit}: a client that does not read what it asked for is closed. So it is, whatever the
- * limits say, when there is no memory for what it is owed.
+ * Enforcement of {@code client-output-buffer-limit}. Regardless of the limits, a client is also closed if the heap
+ * cannot hold its pending output.
  */
 final class OutputLimits {
-    /** What Redis keeps for each client anyway, and so does not count: short replies never reach a limit. */
+    /** Redis' static reply buffer, which does not count towards the limits. */
     private static final int UNCOUNTED_BYTES = 16 * 1024;
 
-    /** What is counted for those who have yet to authenticate: nobody needs a password to fill the memory. */
+    /** The limit for unauthenticated clients, which must not be able to fill the memory. */
     private static final int STRANGERS_BYTES = 1024;
 
     /** How many bytes of requests Redis reads from a client before it sends replies. */
@@ -70,7 +70,7 @@ final class OutputLimits {
         long[] limits = settings.outputLimits;
         long hard = limits[at];
         if (client.kind() == Caller.Kind.REPLICA && hard > 0) {
-            hard = Math.max(hard, settings.backlogBytes); // what is kept anyway costs nothing
+            hard = Math.max(hard, settings.backlogBytes); // the backlog is retained anyway
         }
         long soft = limits[at + 1];
         long softMs = limits[at + 2] * 1000;
@@ -95,15 +95,15 @@ final class OutputLimits {
     }
 
     /**
-     * Whether there is memory enough for what one client does not read. A reply for which there was room when it was made
-     * is less than that.
+     * Returns true if the heap can hold the client's unread output. A single reply that could be allocated always
+     * passes.
      */
     private boolean mayOwe(Connection client, long queuedBytes) {
         long neededBytes = client.kind() == Caller.Kind.REPLICA ? queuedBytes : queuedBytes / 2;
         return queuedBytes <= Memory.SMALL_BYTES || memory.lends(neededBytes);
     }
 
-    /** Whether there is memory to send so much to a client: what is encrypted is there twice. */
+    /** Returns true if there is enough memory to send the bytes. TLS needs a second, encrypted copy. */
     boolean hasRoom(Connection client, int lengthBytes) {
         return !client.usesTls() || memory.lends(lengthBytes);
     }

@@ -10,18 +10,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a writable replica that its own clients have changed: when their time comes, no master says that they are
- * gone.
+ * Active expiry of keys written by the clients of a writable replica, which the master never deletes. The counterpart
+ * of Redis' {@code expireSlaveKeys}.
  */
 final class OwnKeys implements KeyListener {
-    /** So many are looked at in a cycle. */
+    /** Maximum number of keys examined per cycle. */
     private static final int CYCLE_LIMIT = 1000;
 
     private final Engine engine;
     private final KeyEvents.Ear ear;
-    /** Since the last cycle; among them are some that do not expire. */
+    /** Keys changed since the last cycle, with or without a TTL. */
     private final Set<KeyName> changed = new LinkedHashSet<>();
-    /** Those that do; whoever was looked at last stands last. */
+    /** Keys with a TTL, least recently examined first. */
     private final Set<KeyName> expiring = new LinkedHashSet<>();
 
     OwnKeys(Engine engine) {
@@ -29,12 +29,12 @@ final class OwnKeys implements KeyListener {
         ear = engine.addKeyListener(this);
     }
 
-    /** This node's role may have changed, or whether its clients may write. */
+    /** Called when the role or {@code replica-read-only} may have changed. */
     void look() {
         boolean follows = engine.isReplica();
         ear.listen(follows && !engine.settings().replicaReadOnly);
         if (!follows) {
-            changed.clear(); // it looks after all of its keys now
+            changed.clear(); // a master expires all keys in the normal cycle
             expiring.clear();
         }
     }
@@ -69,7 +69,7 @@ final class OwnKeys implements KeyListener {
         expiring.removeIf(name -> name.database() == going.index());
     }
 
-    /** Removes some whose time has come, and forgets those that are not to expire. */
+    /** Deletes expired keys and stops tracking keys without a TTL. */
     void cycle() {
         for (KeyName name : changed) {
             KeyEntry entry = engine.database(name.database()).find(name.key());

@@ -3,7 +3,7 @@ package io.clusterjar.engine;
 import io.clusterjar.command.CommandFlag;
 import org.jspecify.annotations.Nullable;
 
-/** Whether clients are paused: the last check, for what would be refused need not wait for it. */
+/** The check for client pauses. It runs last, so that a request that would be rejected does not wait. */
 final class PauseCheck implements Check {
     private static final Refusal CANNOT_WAIT =
             Refusal.of("ERR clients are paused, and a call without a client connection cannot wait");
@@ -29,6 +29,6 @@ final class PauseCheck implements Check {
         if (caller.canWait()) {
             return Refusal.LATER;
         }
-        return mayReplicate ? CANNOT_WAIT : null; // a look does no harm
+        return mayReplicate ? CANNOT_WAIT : null; // a read is harmless
     }
 }

@@ -5,27 +5,24 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pauses of clients: {@code CLIENT PAUSE}, and the one that a manual failover needs. Each purpose has its own end; the
- * strictest of those in force counts. While any is in force nothing expires.
+ * Client pauses. Each purpose has its own deadline, and the strictest active mode applies. Keys do not expire during a
+ * pause.
  */
 public final class Pauses {
-    /** Who asked for a pause. */
     public enum Purpose {
         /** {@code CLIENT PAUSE}. */
         CLIENT_COMMAND,
-        /** A failover that wants the offset to stand still. */
+        /** A manual failover, which needs a stable replication offset. */
         FAILOVER,
-        /** {@code MIGRATE}, which must find the keys unchanged when the target has answered. */
+        /** {@code MIGRATE}, whose keys must not change until the target replies. */
         MIGRATE,
-        /** {@code SHUTDOWN}, which lets the replicas catch up. */
+        /** {@code SHUTDOWN}, while the replicas catch up. */
         SHUTDOWN
     }
 
-    /** What waits. */
     public enum Mode {
         /** Commands that write or are propagated. */
         WRITE,
-        /** All commands. */
         ALL
     }
 
@@ -39,10 +36,10 @@ public final class Pauses {
     private Timers.@Nullable Timer timer;
 
     /**
-     * None is in force.
+     * Creates an instance without active pauses.
      *
-     * @param changed hears whenever one begins or ends
-     * @param over hears when one has ended, so that those whom it held try again
+     * @param changed runs when a pause starts or ends
+     * @param over runs when a pause ends, to resume paused clients
      */
     Pauses(NodeTime time, Timers timers, Runnable changed, Runnable over) {
         this.time = time;
@@ -52,8 +49,8 @@ public final class Pauses {
     }
 
     /**
-     * Holds clients' commands until {@link #end} or for {@code durationMs}. A longer pause of the same purpose stands,
-     * and so does the stricter mode while it lasts.
+     * Pauses clients for the duration or until {@link #end}. If a pause of this purpose is active, the later deadline
+     * and the stricter mode apply.
      */
     public void begin(Purpose purpose, long durationMs, Mode mode) {
         long nowMs = time.monotonicMs();
@@ -65,14 +62,13 @@ public final class Pauses {
         schedule();
     }
 
-    /** Ends the pause of that purpose. */
     public void end(Purpose purpose) {
         untilMs[purpose.ordinal()] = 0;
         over.run();
         schedule();
     }
 
-    /** Ends all, whoever asked for them: the node begins anew. */
+    /** Ends all pauses when the node is reset. */
     public void endAll() {
         Arrays.fill(untilMs, 0);
         over.run();
@@ -93,7 +89,7 @@ public final class Pauses {
         }
     }
 
-    /** Nobody hears any more when one ends. */
+    /** Cancels the expiry timer. */
     void stop() {
         if (timer != null) {
             timer.cancel();
@@ -101,12 +97,11 @@ public final class Pauses {
         }
     }
 
-    /** Whether no pause was begun, or all were seen to be over: a cheap first question. */
+    /** Returns true if no pause is scheduled, without reading the clock. */
     boolean none() {
         return none;
     }
 
-    /** Whether a pause is in force. */
     public boolean any() {
         if (none) {
             return false;
@@ -120,12 +115,11 @@ public final class Pauses {
         return false;
     }
 
-    /** Whether the pause of that purpose is in force. */
     public boolean any(Purpose purpose) {
         return !none && untilMs[purpose.ordinal()] > time.monotonicMs();
     }
 
-    /** Whether a command waits. */
+    /** Returns true if an active pause applies to such a command. */
     boolean holds(boolean mayReplicate) {
         if (none) {
             return false;
@@ -139,7 +133,7 @@ public final class Pauses {
         return false;
     }
 
-    /** When the next pause ends; 0 when none is in force. */
+    /** Returns the earliest deadline, or 0 if no pause is active. */
     private long nextEndMs(long nowMs) {
         long next = 0;
         for (long until : untilMs) {

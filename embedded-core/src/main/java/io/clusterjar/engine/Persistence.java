@@ -1,19 +1,18 @@
 package io.clusterjar.engine;
 
-/** What keeps the data beyond the life of the node, as far as the engine asks and tells it. */
+/** The engine's callbacks into persistence. */
 public interface Persistence {
-    /** Nothing is kept. */
     Persistence NONE = new Persistence() {};
 
     /**
-     * {@code FLUSHALL} has removed all keys.
+     * Called after {@code FLUSHALL}.
      *
-     * @return whether that is saved already
+     * @return true if the empty data set has been saved
      */
     default boolean flushedAll() {
         return false;
     }
 
-    /** All data were replaced by a master's: what is kept is of others. */
+    /** Called after the master's snapshot has replaced the data, which makes the persisted files obsolete. */
     default void dataReceived() {}
 }

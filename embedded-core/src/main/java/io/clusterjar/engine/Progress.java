@@ -1,25 +1,23 @@
 package io.clusterjar.engine;
 
 /**
- * How far a write has come, for the case that memory runs out in its midst: a value may be half changed, or changed
- * while the replicas do not know of it yet.
+ * The progress of a write, for recovery from heap exhaustion. A value may be partially modified, or modified but not
+ * yet propagated.
  */
 final class Progress {
     private boolean halfChanged;
     private boolean told = true;
 
-    /** A command begins that may change values. */
     void begins() {
         halfChanged = true;
         told = false;
     }
 
-    /** It has ended, and all values are whole. */
     void changed() {
         halfChanged = false;
     }
 
-    /** Replicas know all that has changed, or know that they must begin anew. */
+    /** Records that all changes were propagated or a full resync was forced. */
     void told() {
         told = true;
     }

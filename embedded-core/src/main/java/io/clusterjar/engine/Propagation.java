@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers what one unit of work (a command, a transaction, a script) changed and hands it to the feeds: one command
- * bare, several between {@code MULTI} and {@code EXEC}.
+ * The propagation buffer for one execution unit: a command, transaction or script. A single command is propagated as it
+ * is; several are wrapped in {@code MULTI} and {@code EXEC}.
  */
 final class Propagation {
-    /** The database that says: no {@code SELECT} is needed before this one. */
+    /** Marks a command that needs no {@code SELECT}. */
     static final int NO_DATABASE = -1;
 
-    /** What a unit has changed is there twice while the stream for replicas grows by it. */
+    /** A unit's writes exist twice while they are copied to the replication stream. */
     private static final int COPIES = 2;
-    /** What a call takes there beside its words. */
+    /** Overhead per buffered command. */
     private static final int CALL_BYTES = 40;
 
     private static final Args MULTI = word("MULTI");
@@ -26,16 +26,16 @@ final class Propagation {
 
     private Feed[] feeds = {};
     private List<Args> gathered = new ArrayList<>();
-    /** What a unit that goes on in another turn had gathered so far. */
+    /** The buffered commands of a suspended unit. */
     private @Nullable List<Args> suspended;
 
     private int[] suspendedTargets = {};
     private long suspendedBytes;
     private long gatheredBytes;
-    /** So much may be gathered before memory is asked for again. */
+    /** The buffer size at which memory is checked again. */
     private long roomBytes = Memory.SMALL_BYTES;
 
-    /** For which database the words are that were gathered, and in the last two bits for whom. */
+    /** For each buffered command: {@code database << 2 | target flags}. */
     private int[] targets = new int[8];
 
     private int audience = Feed.ALL;
@@ -51,12 +51,11 @@ final class Propagation {
         feeds[feeds.length - 1] = feed;
     }
 
-    /** Whether what comes now is told to nobody. */
     void mute(boolean wanted) {
         muted = wanted;
     }
 
-    /** Whether there is memory to tell more than the unit that runs has gathered so far. */
+    /** Returns true if there is enough memory to buffer further commands. */
     boolean hasRoom(Memory memory) {
         if (gatheredBytes > roomBytes) {
             if (!memory.keeps(gatheredBytes * COPIES)) {
@@ -97,12 +96,12 @@ final class Propagation {
         }
     }
 
-    /** Only these feeds hear of what is added from now on, as bits of {@link Feed}. */
+    /** Restricts subsequent commands to the given {@link Feed} flags. */
     void audience(int wanted) {
         audience = wanted;
     }
 
-    /** Adds words that nobody changes. */
+    /** Buffers a command. The arguments must not change afterwards. */
     void add(int database, Args words) {
         if (isIdle()) {
             return;
@@ -116,7 +115,7 @@ final class Propagation {
         gatheredBytes += words.buffer().length + CALL_BYTES;
     }
 
-    /** Adds the last words of a unit and ends it; they are only looked at during this call. */
+    /** Adds the last command and ends the unit. The arguments are not retained. */
     void addLast(int database, Args words) {
         if (!gathered.isEmpty()) {
             add(database, words);
@@ -126,14 +125,14 @@ final class Propagation {
         }
     }
 
-    /** Whether anything went out since this was asked last. */
+    /** Returns true if anything was propagated since the last call. */
     boolean takeFed() {
         boolean was = fed;
         fed = false;
         return was;
     }
 
-    /** Ends the unit: what was gathered goes out. */
+    /** Ends the unit and propagates its commands. */
     void end(boolean atomically) {
         int count = gathered.size();
         if (count == 0) {
@@ -153,7 +152,7 @@ final class Propagation {
         nothingGathered();
     }
 
-    /** The unit goes on in another turn: what it has gathered waits for the rest. */
+    /** Sets the unit's commands aside until {@link #resume}. */
     void suspend() {
         suspended = gathered;
         suspendedTargets = targets;
@@ -163,7 +162,7 @@ final class Propagation {
         targets = new int[8];
     }
 
-    /** The unit goes on. */
+    /** Restores the commands of the suspended unit. */
     void resume() {
         List<Args> before = suspended;
         if (before != null) {
@@ -175,29 +174,27 @@ final class Propagation {
         }
     }
 
-    /** Whether a unit is to go on in another turn. */
     boolean isSuspended() {
         return suspended != null;
     }
 
-    /** Whether such a unit has changed something, of which nobody knows yet. */
+    /** Returns true if a suspended unit has buffered commands. */
     boolean holdsBack() {
         return suspended != null && !suspended.isEmpty();
     }
 
-    /** What a unit that goes on in another turn has changed is gone. */
     void forgetSuspended() {
         suspended = null;
     }
 
-    /** Lets go of a unit that could not be gathered to its end. */
+    /** Discards the current unit. */
     void forget() {
         gathered.clear();
         nothingGathered();
         fed = false;
     }
 
-    /** Hands on what came from our master, as it came. */
+    /** Forwards bytes of the master's stream verbatim. */
     void relay(byte[] bytes, int offset, int length) {
         for (Feed feed : feeds) {
             feed.relay(bytes, offset, length);
@@ -210,10 +207,7 @@ final class Propagation {
         }
     }
 
-    /**
-     * Ends the turn: what no command did, such as what became of keys whose time had come, goes out, and the feeds with
-     * it.
-     */
+    /** Propagates changes made outside commands, such as expiry, and flushes all targets. */
     void endOfTurn() {
         end(false);
         for (Feed feed : feeds) {

@@ -4,8 +4,8 @@ import io.clusterjar.config.ConfigKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts and logs commands from the master or the AOF that fail, and applies {@code propagation-error-behavior}. Nobody
- * reads the error reply of such a command, and the data now differ from their source.
+ * Counts and logs failed commands from the master or the AOF, and applies {@code propagation-error-behavior}. The error
+ * reply of such a command is discarded, and the data now differs from its source.
  */
 final class PropagationErrors {
     /** Further errors within the same second are counted but not logged. */

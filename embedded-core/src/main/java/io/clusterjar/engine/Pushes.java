@@ -4,7 +4,7 @@ import io.clusterjar.base.Memory;
 import io.clusterjar.protocol.RespWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Pushes for a client that came while a command of its own ran: they follow the reply. */
+/** Push messages that are buffered while the client's own command runs, to be sent after its reply. */
 final class Pushes {
     private final Memory memory;
     private @Nullable RespWriter waiting;
@@ -13,7 +13,6 @@ final class Pushes {
         this.memory = memory;
     }
 
-    /** Where to write one in that version of the protocol. */
     RespWriter out(int version) {
         if (waiting == null) {
             waiting = new RespWriter(memory);
@@ -22,7 +21,6 @@ final class Pushes {
         return waiting;
     }
 
-    /** The command has ended. */
     void moveTo(RespWriter out) {
         if (waiting != null && waiting.length() > 0) {
             out.raw(waiting.buffer(), 0, waiting.length());

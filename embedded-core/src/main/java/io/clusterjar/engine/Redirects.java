@@ -2,23 +2,25 @@ package io.clusterjar.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the cluster has to say: may this node serve these keys, and how many connections does it need for itself? */
+/**
+ * The cluster's hooks in the engine: redirects for keys that this node does not serve, and the bus connection count.
+ */
 public interface Redirects extends Check {
-    /** Only requests with keys, and transactions. */
+    /** Applies only to transactions and requests with keys. */
     @Override
     default int concerns() {
         return Request.KEYED;
     }
 
     /**
-     * Checks a client that waits for keys, about once a second.
+     * Checks a client that is blocked on keys. Called about once per second.
      *
-     * @return null to let it wait on, else the error text it is woken with
+     * @return the error to unblock it with, or null if it stays blocked
      */
     @Nullable
     String checkWaiting(Connection client);
 
-    /** How many connections nodes of the cluster have with this one, or may have: two with each. */
+    /** Returns the number of bus connections, counted as two per other node. */
     default int connections() {
         return 0;
     }

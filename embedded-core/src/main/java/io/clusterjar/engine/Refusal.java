@@ -6,9 +6,9 @@ import io.clusterjar.protocol.Args;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Why a request does not run, in the words for the client. */
+/** The reason why a request does not run, with its error reply. */
 public final class Refusal {
-    /** It does run, but not now: the client waits until the pause is over. */
+    /** Postpones the request instead of rejecting it. */
     static final Refusal LATER = new Refusal("", false, null);
 
     private static final int SHOWN_NAME_LIMIT = 128;
@@ -24,50 +24,47 @@ public final class Refusal {
         this.denial = denial;
     }
 
-    /** A refusal; {@code error} begins with its code. */
+    /** Creates a rejection. The error text starts with its code. */
     public static Refusal of(String error) {
         return new Refusal(error, false, null);
     }
 
-    /** The user may not. */
     static Refusal of(Denial denial) {
         return new Refusal("NOPERM " + denial.text(), false, denial);
     }
 
-    /**
-     * The request belongs to another node, or has no place in the cluster now: {@code EXEC} says so in these very
-     * words.
-     */
+    /** Creates a cluster redirect or error, which {@code EXEC} returns without an {@code EXECABORT} prefix. */
     public static Refusal elsewhere(String error) {
         return new Refusal(error, true, null);
     }
 
-    /** Lets the caller wait until {@link InnerCalls#retry}, if he can; else he hears {@code otherwise}. */
+    /**
+     * Postpones the request until {@link InnerCalls#retry}, or returns {@code otherwise} if the caller cannot block.
+     */
     public static Refusal later(Request request, Refusal otherwise) {
         return request.caller().canWait() ? LATER : otherwise;
     }
 
-    /** The error reply without its leading {@code -}. */
+    /** Returns the error reply without its leading {@code -}. */
     public String text() {
         return error;
     }
 
-    /** Whether another node would run the request, or none now. */
     boolean isElsewhere() {
         return elsewhere;
     }
 
-    /** What the user was not allowed, when that is the reason. */
+    /** Returns the ACL denial, or null for other reasons. */
     public @Nullable Denial denial() {
         return denial;
     }
 
-    /** The text of the error reply to {@code command}. */
+    /** Returns the error reply, wrapped in {@code EXECABORT} for {@code EXEC}. */
     String textFor(boolean exec) {
         if (!exec || elsewhere) {
             return error;
         }
-        // Redis names the code of an error it keeps ready, but not the ERR that it puts before any other text.
+        // Redis includes the code of its shared errors, but not the generic ERR prefix.
         return "EXECABORT Transaction discarded because of: " + (error.startsWith("ERR ") ? error.substring(4) : error);
     }
 
@@ -83,7 +80,7 @@ public final class Refusal {
                 + "option in the configuration file, and then restart the server.");
     }
 
-    /** The words name no command; {@code container} says whether the first one alone does. */
+    /** Rejects an unknown command, or an unknown subcommand if {@code container} is set. */
     static Refusal unknown(Args args, boolean container) {
         if (container) {
             return of("ERR unknown subcommand '" + cut(args.text(1), SHOWN_NAME_LIMIT) + "'. Try "
@@ -98,7 +95,7 @@ public final class Refusal {
                 + shown);
     }
 
-    /** As much of a text as C shows of it: nothing after a zero byte. */
+    /** Truncates like C's {@code %.Ns}, which stops at a NUL byte. */
     private static String cut(String text, int limit) {
         int end = text.indexOf(0) < 0 ? text.length() : text.indexOf(0);
         return text.substring(0, Math.min(end, limit));

@@ -6,9 +6,8 @@ import io.clusterjar.protocol.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does again what a log says that was done, as it was done then: no key's time comes meanwhile, no limit is asked, nothing
- * is counted, and no feed hears of it. Used within one turn, and closed at its
- * end; another one goes on in the database that it ended with.
+ * An executor of AOF commands without expiry, checks, command statistics or propagation. An instance is used and closed
+ * within one iteration; the next one continues in the same database.
  */
 public final class Replay implements AutoCloseable {
     private final Engine engine;
@@ -23,13 +22,12 @@ public final class Replay implements AutoCloseable {
                 engine, new Request(reader.caller, engine.commands().commands().get(0), new Args()));
     }
 
-    /** Whether there is such a command. */
     public boolean knows(Args words) {
         return engine.commands().findPropagated(words) != null;
     }
 
     /**
-     * Executes a command that this node {@link #knows}. A failure is counted and logged.
+     * Executes a command for which {@link #knows} is true. A failure is counted and logged.
      *
      * @param inTransaction whether the AOF has the command between {@code MULTI} and {@code EXEC}
      * @throws PropagationPanic if the command fails and {@code propagation-error-behavior} is {@code panic}
@@ -64,17 +62,17 @@ public final class Replay implements AutoCloseable {
             return e.text();
         } finally {
             out.truncate(0);
-            engine.propagation().forget(); // scripts of old logs make calls of their own
-            engine.databases().settle(); // all that a log says may be more than the heap holds
+            engine.propagation().forget(); // scripts in old AOFs propagate their nested calls
+            engine.databases().settle(); // offload values, because the data may exceed the heap
         }
     }
 
-    /** Another file begins: its first command is one of database 0. */
+    /** Selects database 0 at the start of another file. */
     public void anotherFile() {
         reader.session.database(0);
     }
 
-    /** The database that the next command applies to. */
+    /** Returns the selected database. */
     public int database() {
         return reader.session.database();
     }

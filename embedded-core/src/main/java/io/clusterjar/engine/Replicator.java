@@ -1,11 +1,11 @@
 package io.clusterjar.engine;
 
 /**
- * This node's part in replication, as the engine asks for it. {@link Engine#conditionsChanged()} is said when one of
- * the first two answers changes.
+ * The replication state that the engine depends on. Implementations must call {@link Engine#conditionsChanged()} when
+ * the role or the loading state changes.
  */
 public interface Replicator {
-    /** A master that nobody replicates. */
+    /** A master without replicas. */
     Replicator ALONE = new Replicator() {
         @Override
         public boolean isReplica() {
@@ -33,24 +33,23 @@ public interface Replicator {
         }
     };
 
-    /** Whether this node is a replica. */
     boolean isReplica();
 
-    /** Whether data are being loaded, so that clients cannot be served. */
+    /** Returns true while a load prevents clients from being served. */
     boolean loading();
 
-    /** Whether data are being loaded while clients are served those of before. */
+    /** Returns true while clients are served the previous data during a load. */
     default boolean loadingBeside() {
         return false;
     }
 
-    /** On a replica: whether the link to the master is up and in sync. */
+    /** Returns true if this replica's master link is up and synchronised. */
     boolean masterLinkUp();
 
-    /** On a master: replicas whose last acknowledgement is recent enough for {@code min-replicas-max-lag}. */
+    /** Returns the number of replicas within {@code min-replicas-max-lag}. */
     int goodReplicas();
 
-    /** Bytes of the replication stream so far. */
+    /** Returns the replication offset. */
     long offset();
 
     /** Returns the number of bytes in the replication backlog. */
@@ -63,6 +62,6 @@ public interface Replicator {
         return 0;
     }
 
-    /** Keys may have changed without the stream telling: whoever follows this node must take all of them anew. */
+    /** Forces all replicas into a full resync, because keys may have changed without propagation. */
     default void loseTrack() {}
 }

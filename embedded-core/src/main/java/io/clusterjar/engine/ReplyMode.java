@@ -1,6 +1,6 @@
 package io.clusterjar.engine;
 
-/** Whether a client wants to hear replies: {@code CLIENT REPLY}. */
+/** The {@code CLIENT REPLY} state of a session. */
 public final class ReplyMode {
     private boolean off;
     private boolean skip;
@@ -14,23 +14,21 @@ public final class ReplyMode {
         skip = false;
     }
 
-    /** As at first; but who wanted no reply to the command that runs gets none, though it is {@code RESET}. */
+    /** Restores the default. A preceding {@code SKIP} still suppresses the reply to {@code RESET} itself. */
     void reset() {
         off = false;
         skipNext = false;
     }
 
-    /** No replies until {@link #on()}. */
     public void off() {
         off = true;
     }
 
-    /** No reply to the next command. */
     public void skipNext() {
         skipNext = !off;
     }
 
-    /** Whether the reply to the command that runs is thrown away. */
+    /** Returns true if the reply to the running command is discarded. */
     boolean isMute() {
         return off || skip;
     }

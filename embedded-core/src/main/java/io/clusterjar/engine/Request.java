@@ -5,19 +5,16 @@ import io.clusterjar.command.CommandTrait;
 import io.clusterjar.protocol.Args;
 
 /**
- * A request as it is judged and run: who asks for what, and by which flags it is judged: those of its command, or of
- * all that it will run. Valid while it is judged and run; the object is used again.
+ * A request that is being checked or run. Its flags are those of its command or, for {@code EXEC} and scripts, of
+ * everything it will run. The object is reused and must not be retained.
  */
 public final class Request {
-    // Bits beyond those of CommandFlag, by which checks say whom they concern.
-    /** Every request has it. */
+    // Flags in addition to CommandFlag, for the masks of checks.
+    /** Set on every request. */
     static final int ANY = 1 << 31;
-    /**
-     * The caller is not simply a client that may everything and has nothing begun: not authenticated, a user with fewer
-     * rights, in a transaction, subscribed, no client.
-     */
+    /** Set unless the caller is {@linkplain Caller#isPlain() plain}. */
     static final int SPECIAL_CALLER = 1 << 30;
-    /** It has key positions, or runs requests that may have them. */
+    /** Set if the command has key positions or is {@code EXEC}. */
     static final int KEYED = 1 << 29;
 
     private Caller caller;
@@ -33,7 +30,7 @@ public final class Request {
     }
 
     void set(Caller caller, Command command, Args args, boolean again) {
-        // Mostly it is the same as before, and to compare costs less than what the collector does for a new reference.
+        // The references rarely change, and a comparison is cheaper than a GC write barrier.
         if (this.caller != caller) {
             this.caller = caller;
         }
@@ -53,32 +50,27 @@ public final class Request {
         flags = caller.isPlain() ? own : own | SPECIAL_CALLER;
     }
 
-    /** Forgets its words, which were long. */
+    /** Releases the arguments of a large request. */
     void letGo(Args none) {
         args = none;
     }
 
-    /** Who asks. */
     public Caller caller() {
         return caller;
     }
 
-    /** The client for whom he asks. */
     public Connection client() {
         return caller.client();
     }
 
-    /** What he has said of himself. */
     public Session session() {
         return caller.session();
     }
 
-    /** What is to be run. */
     public Command command() {
         return command;
     }
 
-    /** The words. */
     public Args args() {
         return args;
     }
@@ -87,15 +79,12 @@ public final class Request {
         return flags;
     }
 
-    /**
-     * Whether any of {@code some} flags is set: of the command, or of those that a transaction will run; bits of
-     * {@link CommandFlag}.
-     */
+    /** Returns true if any of the given {@link CommandFlag} bits is set. */
     public boolean hasAny(int some) {
         return (flags & some) != 0;
     }
 
-    /** Whether it had to wait and was seen before. */
+    /** Returns true if the request is retried after blocking. */
     boolean again() {
         return again;
     }

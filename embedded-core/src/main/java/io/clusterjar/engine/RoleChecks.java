@@ -3,7 +3,7 @@ package io.clusterjar.engine;
 import io.clusterjar.command.CommandFlag;
 import org.jspecify.annotations.Nullable;
 
-/** The checks that ask for this node's part in replication. */
+/** The checks that depend on the replication role and the loading state. */
 final class RoleChecks {
     private static final Refusal NOREPLICAS = Refusal.of("NOREPLICAS Not enough good replicas to write.");
     private static final Refusal READONLY = Refusal.of("READONLY You can't write against a read only replica.");
@@ -59,7 +59,6 @@ final class RoleChecks {
         }
     }
 
-    /** While the data are being loaded. */
     private record Loading(Replicator replicator) implements Check {
         @Override
         public int concerns() {

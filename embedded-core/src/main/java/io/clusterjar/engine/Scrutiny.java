@@ -20,30 +20,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What tests see of single requests of clients, and do to them. A node of which nobody wants such a thing has none of
- * this. Requests of the master's stream, of replicas and of those who ask from inside are nobody's business here.
+ * Applies request faults and records the journal for client connections. Exists only while a test uses either.
+ * Replication links and in-process calls are not intercepted.
  *
- * <p>A request is met twice: when it has come, before any check, by traps that let it wait, answer it or act before it;
- * and each command when it has run, by those that act later. What a transaction has queued and what a script calls is
- * met when it runs.
+ * <p>A request is intercepted twice: on arrival, before any check, and after each command has run. The commands of a
+ * transaction or script are also intercepted when they run.
  */
 final class Scrutiny {
     private static final int MAX_REPLY_BYTES = 1024;
 
     private final Engine engine;
     private final Function<Connection, String> libraries;
-    /** Nobody knows when requests came that were there before. */
+    /** Start of recording. Earlier requests have no arrival time. */
     private final long beganNs;
-    /** When the last request came. */
+    /** Arrival time of the last request. */
     private long lastNs;
 
     private Watchlist wanted;
-    /** What is to be done when clients have their replies. */
+    /** Actions that wait for their client's reply to be written. */
     private final List<Due> due = new ArrayList<>();
-    /** What is to be done when replicas have been told. */
+    /** Actions to run after replication, before replies are sent. */
     private final List<Deed> beforeReplies = new ArrayList<>();
 
-    /** What is to be done when replies have left. */
+    /** Actions to run after replies are sent. */
     private final List<Deed> afterReplies = new ArrayList<>();
 
     private record Due(Connection client, Deed deed) {}
@@ -55,7 +54,7 @@ final class Scrutiny {
         beganNs = wanted.nowNs().getAsLong();
     }
 
-    /** Something else is wanted: what only a trap that is gone delays goes on at once. */
+    /** Replaces the rules. Delays caused by removed rules are cancelled. */
     void want(Watchlist newWanted) {
         wanted = newWanted;
         for (Blocking wait : engine.waiters().all()) {
@@ -77,7 +76,7 @@ final class Scrutiny {
         return durationMs;
     }
 
-    /** Whether nobody wants anything, and nothing is left to be done. */
+    /** Returns true if there are no rules, journals or pending actions. */
     boolean isIdle() {
         due.removeIf(one -> one.client().closed);
         return wanted.isEmpty() && due.isEmpty() && beforeReplies.isEmpty() && afterReplies.isEmpty();
@@ -89,12 +88,9 @@ final class Scrutiny {
                 && client.stream().plane() == StreamPlane.CLIENT;
     }
 
-    // ---- a request has come
+    // ---- before execution
 
-    /**
-     * Meets a request of which nothing is done yet; whether it is dealt with: it has its reply, has to wait, or will
-     * never have one.
-     */
+    /** Intercepts a request before any check. Returns true if a fault answered, delayed or dropped it. */
     boolean meets(Connection client, @Nullable Command command, Args args, boolean again) {
         if (!isMet(client)) {
             return false;
@@ -105,7 +101,7 @@ final class Scrutiny {
         if (again) {
             return false;
         }
-        lastNs = Math.max(lastNs + 1, wanted.nowNs().getAsLong()); // in their order also where time stands still
+        lastNs = Math.max(lastNs + 1, wanted.nowNs().getAsLong()); // strictly increasing, even on a frozen clock
         client.askedNs = lastNs;
         if (wanted.traps().isEmpty()) {
             return false;
@@ -128,7 +124,7 @@ final class Scrutiny {
                 decided = deed;
             }
         }
-        delays.retainAll(wanted.traps()); // an action may have ended one
+        delays.retainAll(wanted.traps()); // a callback may have removed a rule
         if (!delays.isEmpty()) {
             client.decided = decided;
             engine.waiters().delay(client, command, args, delays, durationMs(delays));
@@ -164,8 +160,8 @@ final class Scrutiny {
     }
 
     /**
-     * Meets a command that a transaction or a script is about to run; whether it has its reply already. A transaction's
-     * was met when it was queued, but for replies that belong here.
+     * Intercepts a command of a transaction or script. Returns true if a fault wrote its reply. A queued command was
+     * already intercepted on arrival, so only stubbed replies apply to it here.
      */
     boolean answers(Caller caller, Command command, Args args) {
         Connection client = caller.client();
@@ -201,13 +197,13 @@ final class Scrutiny {
         return true;
     }
 
-    // ---- it has run
+    // ---- after execution
 
     /**
-     * A command has run.
+     * Called after a command has run.
      *
-     * @param start where its reply begins
-     * @param inner whether it is one of a transaction or a script
+     * @param start the offset of its reply
+     * @param inner true inside a transaction or script
      */
     void ran(Caller caller, Command command, Args args, int start, boolean inner) {
         Connection client = caller.client();
@@ -236,9 +232,9 @@ final class Scrutiny {
     }
 
     /**
-     * A client's request has its reply, which is the last that was written for it and has not left yet.
+     * Called when a request's reply has been written but not sent.
      *
-     * @param end where the reply ends; messages may follow
+     * @param end the end of the reply, which push messages may follow
      */
     void answered(Connection client, @Nullable Command command, Args args, int start, int end) {
         if (!isMet(client)) {
@@ -257,7 +253,7 @@ final class Scrutiny {
             }
             if (!(deed instanceof Deed.Act)) {
                 client.out.truncate(kept(deed.at(), start, end, client.out.length()));
-                client.closeAfterReply(); // nothing behind it is done
+                client.closeAfterReply(); // run no further requests
             }
             if (!(deed instanceof Deed.Drop)) {
                 switch (deed.at()) {
@@ -277,7 +273,7 @@ final class Scrutiny {
         }
     }
 
-    /** Up to where the client hears anything. */
+    /** Returns how many bytes of the output the client receives. */
     private static int kept(Moment at, int start, int end, int all) {
         return switch (at) {
             case WITHIN_REPLY -> Math.min(all, start + (end - start) / 2);
@@ -286,7 +282,7 @@ final class Scrutiny {
         };
     }
 
-    /** Replicas are told, and no reply has left. */
+    /** Called after replication, before replies are sent. */
     void beforeReplies() {
         if (!beforeReplies.isEmpty()) {
             List<Deed> now = List.copyOf(beforeReplies);
@@ -295,7 +291,7 @@ final class Scrutiny {
         }
     }
 
-    /** All replies are written; they leave at the end of this turn, also when the node dies now. */
+    /** Called after replies are written to their streams. They are delivered even if the node crashes now. */
     void afterReplies() {
         if (!afterReplies.isEmpty()) {
             List<Deed> now = List.copyOf(afterReplies);
@@ -310,13 +306,13 @@ final class Scrutiny {
         }
     }
 
-    // ---- the journal
+    // ---- journal
 
     private static Source sourceOf(Caller caller) {
         return caller.isWithin() ? Source.SCRIPT : Source.TRANSACTION;
     }
 
-    /** Writes a request down with its reply, the bytes of {@code out} from {@code start} to {@code end}. */
+    /** Records a request whose reply is in {@code out} from {@code start} to {@code end}. */
     private void log(
             Connection client,
             Source source,
@@ -335,7 +331,7 @@ final class Scrutiny {
         }
     }
 
-    /** The requests that wait now, those first that began to wait first; they may wait for ever. */
+    /** Returns the blocked requests in the order in which they blocked. */
     List<Exchange> waiting() {
         List<Exchange> found = new ArrayList<>();
         for (Blocking wait : engine.waiters().all()) {

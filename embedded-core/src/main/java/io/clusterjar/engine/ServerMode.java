@@ -2,16 +2,13 @@ package io.clusterjar.engine;
 
 import java.util.Locale;
 
-/** What a server is for. */
+/** The mode of a server, as in the {@code redis_mode} field of {@code INFO}. */
 public enum ServerMode {
-    /** Keeps keys, alone or with replicas. */
     STANDALONE,
-    /** Keeps keys as part of a cluster. */
     CLUSTER,
-    /** Watches others, and knows the few commands that serve that. */
     SENTINEL;
 
-    /** As {@code INFO} and {@code HELLO} show it. */
+    /** Returns the name used by {@code INFO} and {@code HELLO}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -4,12 +4,8 @@ import io.clusterjar.command.CommandTrait;
 import io.clusterjar.engine.acl.User;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a caller has said of himself, and what holds for his commands because of it: everything that {@code RESET} takes
- * back.
- */
+/** The connection state that a caller sets with commands and that {@code RESET} clears. */
 public final class Session {
-    /** What the names of the subcommands of {@code CLIENT} begin with. */
     private static final String OF_CLIENT = "client|";
 
     final Transaction transaction = new Transaction();
@@ -29,7 +25,9 @@ public final class Session {
         this.user = user;
     }
 
-    /** As at first. Watches are ended by {@link Watches#discard}, who it is by {@link #authenticate}. */
+    /**
+     * Restores the defaults, except for watched keys ({@link Watches#discard}) and the user ({@link #authenticate}).
+     */
     void reset() {
         replies.reset();
         name = "";
@@ -41,27 +39,23 @@ public final class Session {
         noTouch = false;
     }
 
-    /** Whether it is between {@code MULTI} and {@code EXEC}. */
     public boolean inTransaction() {
         return transaction.active();
     }
 
-    /** Its transaction and the keys that it watches. */
     public Transaction transaction() {
         return transaction;
     }
 
-    /** Whether it wants to hear replies. */
     public ReplyMode replies() {
         return replies;
     }
 
-    /** The user it authenticated as. */
     public User user() {
         return user;
     }
 
-    /** Whether it authenticated, or came when nobody had to. */
+    /** Returns true if the client has authenticated, or connected when that was not required. */
     public boolean authenticated() {
         return authenticated;
     }
@@ -82,80 +76,74 @@ public final class Session {
         administrative = true;
     }
 
-    /** {@code CLIENT SETNAME}; empty when it has none. */
+    /** Returns the name set by {@code CLIENT SETNAME}, or an empty string. */
     public String name() {
         return name;
     }
 
-    /** Sets the name. */
     public void name(String name) {
         this.name = name;
     }
 
-    /** Number of its database. */
     public int database() {
         return database;
     }
 
-    /** Turns to another database; the caller has checked the number. */
+    /** Selects a database. The caller must validate the index. */
     public void database(int index) {
         database = index;
     }
 
-    /** {@code READONLY} was said: it reads from replicas. */
+    /** Returns true after {@code READONLY}. */
     public boolean readOnly() {
         return readOnly;
     }
 
-    /** Sets what {@code READONLY} and {@code READWRITE} say. */
     public void readOnly(boolean readOnly) {
         this.readOnly = readOnly;
     }
 
-    /** {@code ASKING} was said for this command or transaction. */
+    /** Returns true if {@code ASKING} applies to this command or transaction. */
     public boolean asking() {
         return asking;
     }
 
-    /** Sets what {@code ASKING} says; it ends with the next command. */
+    /** Sets the {@code ASKING} flag, which is cleared after the next command. */
     public void asking(boolean asking) {
         this.asking = asking;
     }
 
-    /** {@code CLIENT CACHING} was said for this command or transaction. */
+    /** Returns true if {@code CLIENT CACHING} applies to this command or transaction. */
     public boolean caching() {
         return caching;
     }
 
-    /** Sets what {@code CLIENT CACHING} says; it ends with the next command that is none of {@code CLIENT}'s. */
+    /** Sets the {@code CLIENT CACHING} flag, which is cleared after the next command other than {@code CLIENT}. */
     public void caching(boolean caching) {
         this.caching = caching;
     }
 
-    /** {@code CLIENT NO-EVICT}. */
     public boolean noEvict() {
         return noEvict;
     }
 
-    /** Sets {@code CLIENT NO-EVICT}. */
     public void noEvict(boolean noEvict) {
         this.noEvict = noEvict;
     }
 
-    /** {@code CLIENT NO-TOUCH}: its reads do not count as use of a key. */
+    /** Returns true if {@code CLIENT NO-TOUCH} is on, so that accesses do not update LRU or LFU data. */
     public boolean noTouch() {
         return noTouch;
     }
 
-    /** Sets {@code CLIENT NO-TOUCH}. */
     public void noTouch(boolean noTouch) {
         this.noTouch = noTouch;
     }
 
     /**
-     * After each request, whether it was refused or not: what was said for one command only ends.
+     * Clears the one-shot flags after each request, including rejected ones.
      *
-     * @param command null when there is none of the name that was sent
+     * @param command null if the command is unknown
      */
     void endOfCommand(@Nullable Command command) {
         if ((asking || caching) && !transaction.active()) {

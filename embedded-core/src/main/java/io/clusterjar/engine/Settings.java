@@ -3,9 +3,9 @@ package io.clusterjar.engine;
 import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 
-/** The parameters that the hot path reads, kept as fields and renewed when one is set. */
+/** The configuration parameters of the hot path, cached in fields and reloaded when one changes. */
 final class Settings {
-    /** More would choose no better, and each eviction would take longer. */
+    /** More samples would slow eviction without improving it. */
     private static final int MOST_SAMPLES = 64;
 
     private final ServerConfig config;
@@ -22,7 +22,7 @@ final class Settings {
     int hz;
     boolean byFrequency;
     long maxMemoryBytes;
-    /** In bytes; negative: in percent of {@link #maxMemoryBytes}. */
+    /** In bytes or, if negative, in percent of {@link #maxMemoryBytes}. */
     long maxClientsMemory;
 
     String evictionPolicy = "noeviction";
@@ -38,7 +38,7 @@ final class Settings {
     String debugCommand = "no";
     String moduleCommand = "no";
     int keyspaceEvents;
-    /** Hard limit in bytes, soft limit in bytes and seconds, for normal, replica and pub/sub clients. */
+    /** Hard limit, soft limit and soft seconds, for normal, replica and pub/sub clients in turn. */
     long[] outputLimits = new long[9];
 
     Settings(ServerConfig config, Runnable renewed) {

@@ -12,9 +12,8 @@ import io.clusterjar.store.StringValue;
 import io.clusterjar.store.TableFull;
 
 /**
- * What becomes of a command for which the JVM had no memory left, though it had been let in: the error is its client's,
- * and the node goes on, where no value can have been left half changed. Strings are changed in one step, after all
- * memory for it was had; collections are not.
+ * The handler for heap exhaustion inside a command. The client gets an error and the node continues, unless a value may
+ * be partially modified. Strings are updated in one step after allocation; collections are not.
  */
 final class Shortage {
     private final Engine engine;
@@ -23,7 +22,7 @@ final class Shortage {
         this.engine = engine;
     }
 
-    /** What the client is told; throws {@code error} again where the node must not go on. */
+    /** Returns the error reply, or rethrows {@code error} if the node must crash. */
     CommandError within(EngineCall call, OutOfMemoryError error) {
         Command command = call.command();
         if ((command.flags & CommandFlag.WRITE) != 0) {
@@ -31,9 +30,9 @@ final class Shortage {
                 throw error;
             }
             if (call.obeysMaster()) {
-                call.request().client().killForGood(); // the data are made whole by a new synchronisation
+                call.request().client().killForGood(); // a full resync repairs the data
             } else {
-                engine.loseTrack(); // some keys may have been written that the stream will not tell of
+                engine.loseTrack(); // some keys may have been written without propagation
             }
         }
         Warnings.log(engine.log(), "Out of memory executing ", command.name(), "; the command failed", error);

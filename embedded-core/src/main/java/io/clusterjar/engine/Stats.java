@@ -5,83 +5,60 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 
-/** Counters of one node, as {@code INFO} shows them. The node's own thread only. */
+/** The counters of one node, as reported by {@code INFO}. Used on the node's thread only. */
 public final class Stats {
     private static final int SAMPLES = 16;
-    /** Most error codes counted apart, for scripts can make up any number; Redis 7.2 has no limit. */
+    /** Maximum number of distinct error codes, because scripts can invent any number. Redis 7.2 has no limit. */
     public static final int ERROR_CODES_LIMIT = 128;
 
-    /** Connections accepted. */
     public long connectionsReceived;
-    /** Connections refused because there were too many. */
     public long rejectedConnections;
-    /** Commands run. */
     public long commandsProcessed;
-    /** Scripts that are compiled; {@link #reset()} keeps this and their size. */
+    /** Number of compiled scripts. {@link #reset()} keeps it and {@link #scriptBytes}. */
     public long cachedScripts;
-    /** Their size in bytes, as Redis reckons it. */
+    /** Size of the compiled scripts, as Redis would account it. */
     public long scriptBytes;
-    /** Bytes received from clients. */
     public long netInputBytes;
-    /** Bytes sent to clients. */
     public long netOutputBytes;
-    /** Bytes received from the master; replication counts them. */
+    /** Updated by replication. */
     public long netReplInputBytes;
-    /** Bytes sent to replicas; replication counts them. */
+    /** Updated by replication. */
     public long netReplOutputBytes;
-    /** Look-ups for reading that found a key. */
     public long keyspaceHits;
-    /** Look-ups for reading that found none. */
     public long keyspaceMisses;
-    /** Keys removed because their time had come. */
     public long expiredKeys;
     /** Expire cycles that stopped at their limit. */
     public long expireCyclesCapped;
-    /** Keys removed because memory was short. */
     public long evictedKeys;
-    /** Clients closed because all of them together took too much memory. */
     public long evictedClients;
-    /** Error replies. */
     public long errorReplies;
     /** Commands from the master or the AOF that failed. */
     public long unexpectedErrorReplies;
-    /** Full synchronisations given. */
     public long syncFull;
-    /** Partial synchronisations given. */
     public long syncPartialOk;
-    /** Partial synchronisations refused. */
     public long syncPartialErr;
-    /** Chunks of bytes received. */
     public long readsProcessed;
-    /** Chunks of bytes sent. */
     public long writesProcessed;
-    /** Snapshots made beside the other work: Redis forks for each. */
+    /** Background snapshots, for each of which Redis would fork. */
     public long forks;
-    /** How long everything stood still for the latest of them, in nanoseconds. */
+    /** Time for which the latest snapshot blocked the node. */
     public long latestForkNanos;
-    /** Values, and keys of flushed databases, that Redis would free on another thread. */
+    /** Values and flushed keys that Redis would free on another thread. */
     public long lazilyFreed;
-    /** Turns of the loop in which requests ran. */
+    /** Event-loop iterations that ran requests. */
     public long turns;
-    /** Time of these turns, in nanoseconds. */
     public long turnNanos;
-    /** Time in which keys were looked for that have expired, in nanoseconds. */
     public long expireCycleNanos;
     /** The current number of cached {@code MIGRATE} connections. */
     public IntSupplier migrateSockets = () -> 0;
-    /** Failed authentications; {@link #reset()} keeps them, and the other denials, as Redis does. */
+    /** Failed authentications. As in Redis, {@link #reset()} keeps all denial counters. */
     public long deniedAuth;
-    /** Commands that a user may not run. */
     public long deniedCommands;
-    /** Keys that a user may not use. */
     public long deniedKeys;
-    /** Channels that a user may not use. */
     public long deniedChannels;
-    /** Changes since the last save; {@link #reset()} keeps them. */
+    /** Changes since the last save. {@link #reset()} keeps them. */
     public long unsavedChanges;
-    /** Clients closed because their replies were too many. */
     public long outputLimitDisconnections;
-    /** Clients closed because their requests were too large. */
     public long queryLimitDisconnections;
 
     private final Map<String, long[]> errors = new TreeMap<>();
@@ -109,7 +86,6 @@ public final class Stats {
 
     Stats() {}
 
-    /** Counts an error reply by its code. */
     void error(String code) {
         errorReplies++;
         long[] count = errors.get(code);
@@ -123,12 +99,12 @@ public final class Stats {
         count[0]++;
     }
 
-    /** Error replies by code, sorted by code; the first element of each value is the count. */
+    /** Returns the error counts sorted by code. Each array holds one count. */
     public Map<String, long[]> errorsByCode() {
         return Collections.unmodifiableMap(errors);
     }
 
-    /** Takes a sample of the rates; 10 times a second. */
+    /** Samples the instantaneous rates. Called ten times per second. */
     void sample(long monotonicMs) {
         long elapsedMs = monotonicMs - sampledAtMs;
         if (elapsedMs > 0) {
@@ -153,30 +129,25 @@ public final class Stats {
     }
 
     private static long perSecond(long count, long elapsedMs) {
-        return count == 0 ? 0 : count * 1000 / elapsedMs; // most nodes are idle, and a division takes its time
+        return count == 0 ? 0 : count * 1000 / elapsedMs; // most nodes are idle, so avoid the division
     }
 
-    /** Commands a second, lately. */
     public long opsPerSecond() {
         return mean(opsSamples);
     }
 
-    /** Turns a second, lately. */
     public long turnsPerSecond() {
         return mean(turnSamples);
     }
 
-    /** How long a turn took, lately, in microseconds. */
     public long microsPerTurn() {
         return mean(turnMicrosSamples);
     }
 
-    /** Bytes received a second, lately. */
     public long inputBytesPerSecond() {
         return mean(inputSamples);
     }
 
-    /** Bytes sent a second, lately. */
     public long outputBytesPerSecond() {
         return mean(outputSamples);
     }
@@ -223,13 +194,13 @@ public final class Stats {
         return sum / samples.length;
     }
 
-    /** A snapshot was made for which Redis would have forked, and it took so long. */
+    /** Records a snapshot for which Redis would have forked. */
     public void forked(long nanos) {
         forks++;
         latestForkNanos = nanos;
     }
 
-    /** Sets everything to zero: {@code CONFIG RESETSTAT}. */
+    /** Implements {@code CONFIG RESETSTAT}. */
     public void reset() {
         busyNanosBeforeReset = busyNanos();
         aboveMaxMemory = false;

@@ -6,18 +6,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** What a client queued between {@code MULTI} and {@code EXEC}, and the keys that it watches. */
+/** The queued commands and watched keys of one client, like Redis' {@code multiState}. */
 public final class Transaction {
-    /** One queued command with words of its own. */
+    /** A queued command with its own copy of the arguments. */
     public record Queued(Command command, Args args) {}
 
-    /** What a command does: a transaction does it when any of its commands does. */
+    /** Flags that a transaction has if any of its commands has them. */
     private static final int DOES = CommandFlag.READONLY
             | CommandFlag.WRITE
             | CommandFlag.DENYOOM
             | CommandFlag.MAY_REPLICATE
             | CommandFlag.NO_ASYNC_LOADING;
-    /** Where a command is served although others are not: a transaction is when all of its commands are. */
+    /** Flags that a transaction has only if all of its commands have them. */
     private static final int SERVED = CommandFlag.STALE | CommandFlag.LOADING;
 
     private final List<Queued> queue = new ArrayList<>();
@@ -31,35 +31,31 @@ public final class Transaction {
 
     Transaction() {}
 
-    /** Whether {@code MULTI} was said and neither {@code EXEC} nor {@code DISCARD}. */
+    /** Returns true between {@code MULTI} and {@code EXEC} or {@code DISCARD}. */
     public boolean active() {
         return active;
     }
 
-    /** The queued commands in order. */
     public List<Queued> queue() {
         return Collections.unmodifiableList(queue);
     }
 
-    /** Whether a command was refused while queueing, so that {@code EXEC} will abort. */
+    /** Returns true if a command was rejected while queueing, so that {@code EXEC} will abort. */
     public boolean aborted() {
         return aborted;
     }
 
-    /** Whether a watched key was changed, so that {@code EXEC} will do nothing. */
+    /** Returns true if a watched key has changed, so that {@code EXEC} will return null. */
     public boolean dirtyWatch() {
         return dirtyWatch;
     }
 
-    /**
-     * By which flags {@code EXEC} is judged, whose own are {@code own}: it does what any queued command does, and is
-     * served where all are.
-     */
+    /** Combines the flags of {@code EXEC} with those of the queued commands. */
     int flagsOfExec(int own) {
         return (own | (flagsOfAny & DOES)) & (flagsOfAll | ~SERVED);
     }
 
-    /** Size of the queued words in bytes, for {@code multi-mem}. */
+    /** Returns the size of the queued arguments, for {@code multi-mem}. */
     public long queuedBytes() {
         return queuedBytes;
     }
@@ -70,7 +66,7 @@ public final class Transaction {
 
     void add(Command command, Args args, int flags) {
         if (aborted || dirtyWatch) {
-            return; // it will not run: no need to keep it
+            return; // the transaction will not run
         }
         Args own = args.detach();
         queue.add(new Queued(command, own));
@@ -93,7 +89,7 @@ public final class Transaction {
         dirtyWatch = false;
     }
 
-    /** Ends it. Watches are ended by {@link Watches#discard}. */
+    /** Ends the transaction. {@link Watches#discard} also removes the watched keys. */
     void end() {
         queue.clear();
         active = false;

@@ -14,7 +14,7 @@ import io.clusterjar.command.CommandTrait;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 
-/** The rows of the commands on transactions. */
+/** The definitions of the transaction commands. */
 enum TransactionCommand implements CommandRow {
     MULTI(CommandSpec.of("multi", 1, FAST | LOADING | STALE | NOSCRIPT | ALLOW_BUSY, AclCategory.TRANSACTION)),
     EXEC(CommandSpec.of("exec", 1, LOADING | STALE | NOSCRIPT | SKIP_SLOWLOG, AclCategory.TRANSACTION)),

@@ -8,7 +8,7 @@ import io.clusterjar.command.CommandRow;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.protocol.RespWriter;
 
-/** Transactions: {@code MULTI}, {@code EXEC}, {@code DISCARD}, {@code WATCH}, {@code UNWATCH}. */
+/** The handlers of {@code MULTI}, {@code EXEC}, {@code DISCARD}, {@code WATCH} and {@code UNWATCH}. */
 final class TransactionCommands implements CommandGroup {
     @Override
     public CommandRow[] rows() {
@@ -49,7 +49,7 @@ final class TransactionCommands implements CommandGroup {
         if (client.session.transaction.active()) {
             throw new CommandError("ERR WATCH inside MULTI is not allowed");
         }
-        if (!client.session.transaction.dirtyWatch()) { // else the transaction will not run anyway
+        if (!client.session.transaction.dirtyWatch()) { // otherwise the transaction will not run anyway
             for (int word = 1; word < call.args().count(); word++) {
                 call.engine().watches().watch(client, call.db(), call.args().copy(word));
             }
@@ -83,7 +83,7 @@ final class TransactionCommands implements CommandGroup {
         engine.watches().unwatch(client);
         try {
             runQueue(call, transaction);
-        } finally { // also when memory runs out between two: what has run must not run again
+        } finally { // also after heap exhaustion, so that no command runs twice
             engine.watches().discard(client);
         }
         return call.reply().done();
@@ -116,7 +116,9 @@ final class TransactionCommands implements CommandGroup {
         }
     }
 
-    /** Rules may have changed since the command was queued: then its reply says so. */
+    /**
+     * Checks ACL rules again, because they may have changed since the command was queued. Writes the error on denial.
+     */
     private static boolean isStillAllowed(EngineCall call, Transaction.Queued queued) {
         Denial denial =
                 call.caller().isRestricted() ? call.session().user().judge(queued.command(), queued.args()) : null;

@@ -25,7 +25,7 @@ public final class UsedMemory {
         this.engine = engine;
     }
 
-    /** Starts to follow the configuration. */
+    /** Registers for configuration changes. */
     void start() {
         engine.config().onChange(ConfigKey.MAXMEMORY, this::updateSharing);
         engine.config().onChange(ConfigKey.MAXMEMORY_POLICY, this::updateSharing);

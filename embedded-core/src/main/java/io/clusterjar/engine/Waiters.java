@@ -25,18 +25,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that wait. For keys: first come, first served, by making their whole call again once a key holds what they
- * asked for. For anything else: until somebody resumes them. All deadlines share one timer.
+ * The blocked clients of one node, like Redis' {@code blocked.c}. Clients blocked on keys are served in FIFO order by
+ * retrying their command once a key has the right type. Other clients wait until they are resumed. All deadlines share
+ * one timer.
  *
- * <p>Whose call was made again in vain waits behind all others from then on. So that is done only when Redis does it: a
- * key was added, a stream has a new entry, or a group is gone.
+ * <p>A client whose retry blocks again moves to the end of the queue. Retries therefore happen only when they would in
+ * Redis: a key is added, a stream gets an entry, or a consumer group is deleted.
  */
 public final class Waiters implements KeyListener {
     static final String ROLE_CHANGED =
             "UNBLOCKED force unblock from blocking operation, instance state changed " + "(master -> replica?)";
     static final String BY_COMMAND = "UNBLOCKED client unblocked via CLIENT UNBLOCK";
 
-    /** So often it is looked whether a command has ended that keeps others from giving up. */
+    /** Polling interval for timeouts that are deferred by a suspended command. */
     private static final long HALF_DONE_MS = 10;
 
     private final Engine engine;
@@ -50,11 +51,11 @@ public final class Waiters implements KeyListener {
     private long timerAtMs;
     private long nextOrder;
     private boolean serving;
-    /** Deadline of the client whose call is being made again: a second wait goes on with the first one's time. */
+    /** The deadline of the command being retried. It is kept if the command blocks again. */
     private long keptDeadlineMs;
 
     private boolean repeating;
-    /** How many of the clients want to hear when their keys are gone. */
+    /** Number of clients that must be unblocked when a key is deleted. */
     private int waitingForGone;
 
     Waiters(Engine engine) {
@@ -62,7 +63,7 @@ public final class Waiters implements KeyListener {
         ear = engine.addKeyListener(this);
     }
 
-    // ---- beginning to wait
+    // ---- blocking
 
     void waitForKeys(
             Connection client,
@@ -105,12 +106,12 @@ public final class Waiters implements KeyListener {
         begin(wait);
     }
 
-    /** The client waits for the end of a pause; {@code unread}: Redis would read its request only then. */
+    /** Postpones a request until a pause ends. {@code unread} is true if Redis would read the request only then. */
     void postpone(Connection client, Command command, Args args, boolean unread) {
         waitToTryAgain(Blocking.Cause.PAUSE, client, command, args, unread);
     }
 
-    /** There is no room for the reply; {@link #roomFound} is next. */
+    /** Postpones a request until {@link #roomFound}. */
     void awaitRoom(Connection client, Command command, Args args) {
         waitToTryAgain(Blocking.Cause.ROOM, client, command, args, false);
     }
@@ -123,7 +124,7 @@ public final class Waiters implements KeyListener {
         begin(wait);
     }
 
-    /** The client's request is looked at only after a while, for which {@code delays} are the reasons. */
+    /** Delays a request because of the given rules. */
     void delay(Connection client, @Nullable Command command, Args args, List<Trap> delays, long durationMs) {
         Blocking wait =
                 new Blocking(Blocking.Cause.DELAY, client, saturated(engine.monotonicMs(), durationMs), nextOrder++);
@@ -133,7 +134,6 @@ public final class Waiters implements KeyListener {
         begin(wait);
     }
 
-    /** Somebody waits no longer for all of what he waited for. */
     void waitLess(Blocking wait, long byMs) {
         deadlines.remove(wait);
         wait.deadlineMs -= byMs;
@@ -157,25 +157,22 @@ public final class Waiters implements KeyListener {
             }
         } catch (OutOfMemoryError e) {
             engine.memory().await();
-            end(wait.client); // whoever waits by halves waits for ever
+            end(wait.client); // a partially registered client would block for ever
             throw e;
         }
     }
 
-    // ---- ending a wait
+    // ---- unblocking
 
-    /**
-     * Gives a parked client its reply; what it sent meanwhile is run at the end of the turn. Without effect when it
-     * waits no more.
-     */
+    /** Writes the reply of a parked client and unblocks it. Does nothing if the client is no longer parked. */
     public void resume(Connection client, Consumer<Reply> reply) {
         resume(client, false, reply);
     }
 
     /**
-     * {@link #resume(Connection, Consumer)}.
+     * Resumes like {@link #resume(Connection, Consumer)}.
      *
-     * @param errorIsCounted whether the reply, if it is an error, is known to statistics already
+     * @param errorIsCounted true if an error reply is already in the statistics
      */
     public void resume(Connection client, boolean errorIsCounted, Consumer<Reply> reply) {
         Blocking wait = client.blocking;
@@ -187,7 +184,7 @@ public final class Waiters implements KeyListener {
         engine.dispatcher().answerLate(wait, () -> reply.accept(new Reply(client.out)));
     }
 
-    /** The client waits no more; what it sent meanwhile is run at the end of the turn. */
+    /** Unblocks a client. Its buffered requests run at the end of the iteration. */
     void end(Connection client) {
         Blocking wait = client.blocking;
         if (wait == null) {
@@ -227,12 +224,11 @@ public final class Waiters implements KeyListener {
 
     // ---- keys
 
-    /** Whether nobody waits for any key. */
     boolean noKeys() {
         return queues.isEmpty();
     }
 
-    /** Only those in a group hear of it, when their stream is gone. */
+    /** Signals {@code XREADGROUP} clients when their stream is deleted or replaced. */
     @Override
     public void changed(Database db, byte[] key) {
         KeyEntry entry = db.find(key);
@@ -241,7 +237,7 @@ public final class Waiters implements KeyListener {
         }
     }
 
-    /** The key was added, or holds more for those who wait: they are served when the command has ended. */
+    /** Marks a key as ready, like Redis' {@code signalKeyAsReady}. Its clients are served after the current command. */
     void awaken(Database db, byte[] key) {
         KeyName name = new KeyName(db.index(), key);
         if (queues.containsKey(name) && !engine.innerCalls().isForked()) {
@@ -249,7 +245,7 @@ public final class Waiters implements KeyListener {
         }
     }
 
-    /** Keys may have come to {@code db} from anywhere. */
+    /** Marks all existing keys of the database that have blocked clients as ready. */
     void signalAll(Database db) {
         for (Blocking wait : blocked.values()) {
             for (KeyName name : wait.keys) {
@@ -260,7 +256,7 @@ public final class Waiters implements KeyListener {
         }
     }
 
-    /** Those who want to hear that their keys are gone do when the command has ended. */
+    /** Marks keys as ready for clients that must be unblocked on deletion. */
     @Override
     public void replacing(Database db, @Nullable Database replacement) {
         for (Blocking wait : blocked.values()) {
@@ -272,7 +268,7 @@ public final class Waiters implements KeyListener {
         }
     }
 
-    /** Makes the calls of clients whose keys hold something now, until there is no more to give. */
+    /** Retries the commands blocked on ready keys, until no key is ready. */
     void serve() {
         if (serving || ready.isEmpty() || engine.innerCalls().isSuspended()) {
             return;
@@ -296,7 +292,7 @@ public final class Waiters implements KeyListener {
         if (queue == null) {
             return;
         }
-        Connection first = queue.iterator().next(); // who mostly takes all that there is, while thousands may wait
+        Connection first = queue.iterator().next(); // it usually consumes the value, so avoid copying a long queue
         serve(first, find(name));
         if (queue.isEmpty() || (find(name) == null && waitingForGone == 0)) {
             return;
@@ -312,7 +308,7 @@ public final class Waiters implements KeyListener {
         }
     }
 
-    /** To look at a key for somebody who waits does not delete it, though its time may have come. */
+    /** Returns null for an expired key, without deleting it. */
     private @Nullable KeyEntry find(KeyName name) {
         KeyEntry entry = engine.database(name.database()).find(name.key());
         return entry != null && engine.expiry().isPast(entry) ? null : entry;
@@ -330,24 +326,24 @@ public final class Waiters implements KeyListener {
     private void again(Blocking wait) {
         Args args = wait.args;
         assert args != null;
-        engine.startBatch(); // what made it go on may have taken its time
+        engine.startBatch(); // the command that made the key ready may have been slow
         end(wait.client);
         keptDeadlineMs = wait.deadlineMs;
         repeating = true;
         try {
             engine.dispatcher().processAgain(wait, args);
         } catch (OutOfMemoryError e) {
-            engine.clients().starved(wait.client, e); // he would wait for a reply for ever
+            engine.clients().starved(wait.client, e); // otherwise the client would never get a reply
         } finally {
             repeating = false;
         }
     }
 
-    // ---- time
+    // ---- timeouts
 
     private void schedule() {
         if (deadlines.isEmpty()) {
-            return; // a timer that is left over finds nothing to do
+            return; // a leftover timer is harmless
         }
         long at = deadlines.first().deadlineMs;
         if (timer != null && timerAtMs <= at) {
@@ -356,7 +352,7 @@ public final class Waiters implements KeyListener {
         long soonestMs = engine.innerCalls().isSuspended() ? HALF_DONE_MS : 0;
         Timers.Timer sooner = engine.timers().after(Math.max(soonestMs, at - engine.monotonicMs()), this::onDeadline);
         if (timer != null) {
-            timer.cancel(); // not before there is another
+            timer.cancel(); // only after the new timer has been allocated
         }
         timerAtMs = at;
         timer = sooner;
@@ -364,7 +360,7 @@ public final class Waiters implements KeyListener {
 
     private void onDeadline() {
         timer = null;
-        serve(); // a command that has just ended may have something for somebody whose time is over, too
+        serve(); // serve ready keys before their clients time out
         engine.time().read();
         long nowMs = engine.monotonicMs();
         for (Blocking wait = nextLate(nowMs); wait != null; wait = nextLate(nowMs)) {
@@ -373,7 +369,10 @@ public final class Waiters implements KeyListener {
         schedule();
     }
 
-    /** Whose time is over. While a command is half done nobody gives up, for it may have something for him. */
+    /**
+     * Returns the next client that has timed out. While a command is suspended only injected delays end, because the
+     * command may still serve the other clients.
+     */
     private @Nullable Blocking nextLate(long nowMs) {
         boolean halfDone = engine.innerCalls().isSuspended();
         for (Blocking wait : deadlines) {
@@ -399,9 +398,9 @@ public final class Waiters implements KeyListener {
         engine.dispatcher().answerLate(wait, reply == null ? () -> {} : reply);
     }
 
-    // ---- from outside
+    // ---- external events
 
-    /** {@code CLIENT UNBLOCK}: whether the client waited for something that can be given up. */
+    /** Implements {@code CLIENT UNBLOCK}. Returns false if the client is not in a wait that can be cancelled. */
     public boolean unblock(Connection client, boolean withError) {
         Blocking wait = client.blocking;
         if (wait == null
@@ -419,8 +418,8 @@ public final class Waiters implements KeyListener {
     }
 
     /**
-     * This node's role has changed: whoever waits is told so and sent away, but for those that a pause holds, and him
-     * whose script is half done.
+     * Unblocks clients with an error and closes them after a role change. Postponed clients and the client of a
+     * suspended script are exempt.
      */
     public void roleChanged() {
         for (Blocking wait : new ArrayList<>(blocked.values())) {
@@ -431,7 +430,7 @@ public final class Waiters implements KeyListener {
         }
     }
 
-    /** The pause may be over: those that it held try again at the end of the turn. */
+    /** Schedules paused clients to retry at the end of the iteration. */
     void pauseEnded() {
         for (Blocking wait : new ArrayList<>(blocked.values())) {
             if (wait.cause == Blocking.Cause.PAUSE) {
@@ -446,14 +445,14 @@ public final class Waiters implements KeyListener {
         wait.client.unread = wait.unread;
     }
 
-    /** There may be room for the reply of a client that waits for it: it tries again at the end of the turn. */
+    /** Schedules a client that waits for reply memory to retry at the end of the iteration. */
     void roomFound(Connection client) {
         Blocking wait = client.blocking;
         assert wait != null && wait.cause == Blocking.Cause.ROOM : client;
         tryAgain(wait);
     }
 
-    /** Asks the cluster whether those that wait for keys still wait at the right place. */
+    /** Unblocks clients with a cluster error if this node no longer serves their keys. */
     void check(Redirects redirects) {
         for (Blocking wait : new ArrayList<>(blocked.values())) {
             if (wait.cause == Blocking.Cause.KEYS && wait.client.blocking == wait) {
@@ -465,22 +464,21 @@ public final class Waiters implements KeyListener {
         }
     }
 
-    /** What clients wait for, those first that began first. */
+    /** Returns the blocked clients in the order in which they blocked. */
     Collection<Blocking> all() {
         return blocked.values();
     }
 
-    /** How many clients wait, those that a pause holds among them. */
+    /** Returns the number of blocked clients, including postponed ones. */
     public int blockedClients() {
         return blocked.size();
     }
 
-    /** How many of them give up one day. */
     public int withDeadline() {
         return deadlines.size();
     }
 
-    /** How many keys are waited for by somebody who wants to hear, too, when they are gone. */
+    /** Returns the number of keys with a client that must be unblocked on deletion. */
     public int keysWaitedForWhenGone() {
         Set<KeyName> keys = new HashSet<>(); // never iterated
         for (Blocking wait : blocked.values()) {
@@ -491,12 +489,11 @@ public final class Waiters implements KeyListener {
         return keys.size();
     }
 
-    /** How many keys are waited for. */
     public int blockingKeys() {
         return queues.size();
     }
 
-    /** The keys that {@code client} waits for; empty when it waits for none. */
+    /** Returns the keys on which the client is blocked. */
     public List<byte[]> keysOf(Connection client) {
         List<byte[]> keys = new ArrayList<>();
         if (client.blocking != null) {

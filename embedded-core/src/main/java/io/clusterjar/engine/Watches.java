@@ -13,11 +13,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who watches which keys. A change of a watched key spoils the watcher's transaction; so does a key whose time comes
- * between {@code WATCH} and {@code EXEC}, but not the removal of one that had expired before.
+ * The keys under {@code WATCH}. A transaction fails if a watched key changes or expires before {@code EXEC}. Deleting a
+ * key that had already expired at {@code WATCH} does not count.
  */
 final class Watches implements KeyListener {
-    /** One watched key of one client. */
     static final class Watched {
         final KeyName name;
         final Connection client;
@@ -56,7 +55,6 @@ final class Watches implements KeyListener {
         client.session.transaction.watched.add(watched);
     }
 
-    /** The client watches nothing any more. */
     void unwatch(Connection client) {
         for (Watched watched : client.session.transaction.watched) {
             List<Watched> list = watchers.get(watched.name);
@@ -71,7 +69,7 @@ final class Watches implements KeyListener {
         ear.listen(!watchers.isEmpty());
     }
 
-    /** Ends the client's transaction and its watches: {@code DISCARD}. */
+    /** Discards the client's transaction and watched keys. */
     void discard(Connection client) {
         client.session.transaction.end();
         unwatch(client);
@@ -88,17 +86,14 @@ final class Watches implements KeyListener {
             if (!watched.expired) {
                 watched.client.session.transaction.watchedKeyChanged();
             } else if (entry == null) {
-                watched.expired = false; // it was as good as gone when the watch began: nothing changed
+                watched.expired = false; // already expired at WATCH, so nothing has changed
             } else {
-                return; // as Redis does, which then asks no further
+                return; // Redis also skips the remaining clients
             }
         }
     }
 
-    /**
-     * Keys that are there now, or will be there afterwards, count as changed, unless their time was over before and is
-     * over afterwards: then nobody sees a difference.
-     */
+    /** Treats keys in either database as changed, unless they are missing or expired both before and after. */
     @Override
     public void replacing(Database db, @Nullable Database replacement) {
         for (List<Watched> sameKey : watchers.values()) {
@@ -125,7 +120,7 @@ final class Watches implements KeyListener {
         }
     }
 
-    /** Whether the time of a watched key has come since the watch began. */
+    /** Returns true if a watched key has expired since {@code WATCH}. */
     boolean anyExpired(Connection client) {
         for (Watched watched : client.session.transaction.watched) {
             if (watched.expired) {

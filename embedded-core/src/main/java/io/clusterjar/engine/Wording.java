@@ -6,14 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** In what words replicas hear of a call: in the client's own, unless its handler has others. Reused with the call. */
+/** The commands to propagate for one call: the original, unless the handler rewrites it. Reused with the call. */
 final class Wording {
     private final List<Args> also = new ArrayList<>();
     private @Nullable Args instead;
     private boolean nothing;
     private int audience = Feed.ALL;
 
-    /** Another call begins. */
     void begin() {
         nothing = false;
         instead = null;
@@ -23,45 +22,43 @@ final class Wording {
         }
     }
 
-    /** All was told: words may be long, and the next call may not come for hours. */
+    /** Releases the arguments, which may be large, after propagation. */
     void letGo() {
         if (instead != null || !also.isEmpty()) {
             begin();
         }
     }
 
-    /** These words stand for the client's; the last ones count. */
+    /** Replaces the original command. The last replacement wins. */
     void instead(Args words) {
         instead = words;
     }
 
-    /** These words come after the others. */
+    /** Appends a command, like Redis' {@code alsoPropagate}. */
     void also(Args words) {
         also.add(words);
     }
 
-    /** Nobody but replicas hears of this call. */
     void forReplicas() {
         audience = Feed.REPLICAS;
     }
 
-    /** Who may hear of this call, as bits of {@link Feed}. */
+    /** Returns the propagation targets as {@link Feed} flags. */
     int audience() {
         return audience;
     }
 
-    /** The client's own words are not told. */
+    /** Suppresses the original command. */
     void nothing() {
         nothing = true;
     }
 
     /**
-     * Hands {@code propagation} what replicas are to hear.
+     * Passes the commands to {@code propagation}.
      *
-     * @param own the client's words
-     * @param changed whether the call changed anything, so that they are told unless others stand for them
-     * @param last whether nothing is added any more before they are sent
-     * @param wordsMayChange whether the client's words may be overwritten before that
+     * @param changed true if the call modified data, so that the original is propagated unless it was rewritten
+     * @param last true if this call ends the unit
+     * @param wordsMayChange true if the original arguments may be overwritten before the unit ends
      */
     void tell(Propagation propagation, Database db, Args own, boolean changed, boolean last, boolean wordsMayChange) {
         boolean tellsOwn = changed && !nothing && instead == null;

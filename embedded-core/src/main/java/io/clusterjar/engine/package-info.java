@@ -1,15 +1,13 @@
 /**
- * The turn of the loop. A {@code Connection} takes requests in, the {@code Dispatcher} has the {@code Gate} judge each
- * and runs it as an {@code EngineCall} in the name of a {@code Caller}; {@code Engine.endTurn} says what follows before
- * replies leave.
+ * Request processing for one node. {@link Engine} owns the state. A {@link Connection} parses requests, and the
+ * {@link Dispatcher} passes each through the {@link Gate} and runs it as an {@link EngineCall} for a {@link Caller}.
+ * {@link Engine#endTurn()} propagates the changes and then sends the replies.
  *
- * <p>Knows replication, the cluster and what keeps the data only through what it declares for them: a {@code Check}
- * refuses requests, a {@code Feed} hears what changes keys in a form in which it can be done again, a
- * {@code KeyListener} what becomes of them.
+ * <p>Must not depend on replication, cluster or persistence code. Those plug in through {@link Check}, {@link Feed} and
+ * {@link io.clusterjar.engine.keys.KeyListener}.
  *
- * <p>Clients and the turn share this room: a {@code Connection} keeps the wait, the transaction and the command that
- * the turn has it in, and the turn ends with what connections owe; parted, each would have to look at the other through
- * interfaces with a single implementation.
+ * <p>Connections and dispatch share this package because they share the blocking, transaction and output state.
+ * Separating them would only add interfaces with a single implementation.
  */
 @NullMarked
 package io.clusterjar.engine;

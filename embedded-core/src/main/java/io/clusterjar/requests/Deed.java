@@ -5,44 +5,40 @@ import io.clusterjar.protocol.RespWriter;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What becomes of a request that a {@link Trap} lay in wait for. */
+/** The action that a {@link Trap} applies to a matching request. */
 public sealed interface Deed {
-    /** When it is done. */
+    /** Returns the phase in which the action runs. */
     default Moment at() {
         return Moment.BEFORE_COMMAND;
     }
 
     /**
-     * The node refuses the request, and does not run it.
+     * Rejects the request without running it.
      *
-     * @param error the text, which begins with its code
+     * @param error the error text, starting with its code
      */
     record Refuse(String error) implements Deed {}
 
     /**
-     * The node sends the client elsewhere.
+     * Redirects the client.
      *
      * @param code {@code MOVED} or {@code ASK}
-     * @param to where that node's clients connect
+     * @param to the client address of the target node
      */
     record Redirect(String code, Supplier<Address> to) implements Deed {}
 
-    /**
-     * The node does not run the command, but gives this reply.
-     *
-     * @param reply writes it
-     */
+    /** Writes a stubbed reply instead of running the command. */
     record Answer(Consumer<RespWriter> reply) implements Deed {}
 
-    /** The request lies with the node for a while before it is looked at; other clients are served. */
+    /** Delays the request before any check. Other clients are served meanwhile. */
     record Delay(long durationMs) implements Deed {}
 
-    /** The client's connection ends. */
+    /** Closes the client's connection. */
     record Drop(Moment at) implements Deed {}
 
-    /** The node's process is killed. */
+    /** Kills the node. */
     record Crash(Moment at) implements Deed {}
 
-    /** The test does something. */
+    /** Runs test code. */
     record Act(Moment at, Runnable action) implements Deed {}
 }

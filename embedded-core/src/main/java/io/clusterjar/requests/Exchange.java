@@ -3,24 +3,20 @@ package io.clusterjar.requests;
 import java.util.List;
 
 /**
- * A request and what became of it, as the journal keeps them.
+ * A request and its reply, as recorded in the journal.
  *
- * @param atNs when it came, in nanoseconds of the deployment's base time
- * @param tookNs how long the client waited for the reply
- * @param node to whom
+ * @param atNs the arrival time, in the deployment's base time
+ * @param tookNs the time until the reply
  * @param byReplica whether the node was a replica
- * @param source who asked
- * @param connection the number of the client's connection
- * @param clientName what the client calls itself; empty when it has no name
- * @param library what it says that it is made with; empty when it does not say
- * @param place the name by which the network knows its side
- * @param command in lower case, {@code client|setname} for a subcommand
- * @param reads whether that only reads keys
- * @param writes whether that changes keys
- * @param words all, the command's name first; secrets are replaced, and what is too long is cut
- * @param keys as the node finds them; what is too long is cut
- * @param slot that of the first key; -1 without keys
- * @param reply its first bytes in RESP; empty when there was none
+ * @param connection the client ID
+ * @param clientName the client name, or empty
+ * @param library the client library reported by {@code CLIENT SETINFO}, or empty
+ * @param place the name of the client's network endpoint
+ * @param command the lower-case name, such as {@code client|setname}
+ * @param words the truncated arguments, starting with the command name, with secrets redacted
+ * @param keys the truncated keys
+ * @param slot the slot of the first key, or -1
+ * @param reply the first bytes of the RESP reply, or empty if there was none
  */
 public record Exchange(
         long atNs,
@@ -43,17 +39,14 @@ public record Exchange(
     private static final int OVERHEAD_BYTES = 250;
     private static final int WORD_OVERHEAD_BYTES = 24;
 
-    /** Who asks for something. */
+    /** The origin of a command. */
     public enum Source {
-        /** A client. */
         CLIENT,
-        /** A transaction that a client ends, for what it had queued. */
         TRANSACTION,
-        /** A script or function that a client calls. */
         SCRIPT
     }
 
-    /** About how much memory it takes. */
+    /** Returns the approximate heap size. */
     long bytes() {
         long bytes = (long) OVERHEAD_BYTES + reply.length;
         for (byte[] word : words) {

@@ -6,12 +6,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The last requests to the nodes of a deployment, oldest first. Any thread may write and read. */
+/** A bounded buffer of the latest requests to a deployment, oldest first. Thread-safe. */
 public final class ExchangeLog {
-    /** How many are kept. */
     public static final int MAX_EXCHANGES = 65_536;
 
-    /** How much memory they may take, about. */
     public static final long MAX_BYTES = 32L * 1024 * 1024;
 
     private final Deque<Exchange> kept = new ArrayDeque<>();
@@ -19,15 +17,13 @@ public final class ExchangeLog {
     private long forgotten;
     private volatile Consumer<Exchange> listener = exchange -> {};
 
-    /** Nothing is written yet. */
     public ExchangeLog() {}
 
-    /** Says who hears of each from now on. */
+    /** Sets the listener for new records. It is called on the thread that adds them. */
     public void listener(Consumer<Exchange> hears) {
         listener = hears;
     }
 
-    /** Writes one down. */
     public void add(Exchange exchange) {
         synchronized (kept) {
             kept.addLast(exchange);
@@ -40,21 +36,19 @@ public final class ExchangeLog {
         listener.accept(exchange);
     }
 
-    /** What is written, oldest first. */
     public List<Exchange> all() {
         synchronized (kept) {
             return new ArrayList<>(kept);
         }
     }
 
-    /** How many are gone, for there was no room. */
+    /** Returns the number of records dropped because the buffer was full. */
     public long forgotten() {
         synchronized (kept) {
             return forgotten;
         }
     }
 
-    /** Begins anew. */
     public void clear() {
         synchronized (kept) {
             kept.clear();

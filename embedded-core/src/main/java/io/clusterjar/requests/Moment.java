@@ -1,15 +1,15 @@
 package io.clusterjar.requests;
 
-/** A moment in the life of a request. */
+/** A phase in the processing of a request. */
 public enum Moment {
-    /** It has come; nothing of it is done. */
+    /** The request has arrived and has not been checked or run. */
     BEFORE_COMMAND,
-    /** It is done, and no replica has heard of it. */
+    /** The command has run but has not been replicated. */
     BEFORE_REPLICATION,
-    /** Replicas are told; the client has no reply. */
+    /** The command has been replicated, and no reply has been sent. */
     BEFORE_REPLY,
-    /** Half of the reply has left. */
+    /** Half of the reply has been sent. */
     WITHIN_REPLY,
-    /** The whole reply has left. */
+    /** The complete reply has been sent. */
     AFTER_REPLY
 }

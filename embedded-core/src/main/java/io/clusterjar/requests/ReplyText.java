@@ -2,7 +2,7 @@ package io.clusterjar.requests;
 
 import java.nio.charset.StandardCharsets;
 
-/** A reply for people, from its first bytes: {@code OK}, {@code "book"}, {@code 42}, {@code ["a", nil]}. */
+/** A formatter for possibly truncated RESP replies: {@code OK}, {@code "book"}, {@code 42}, {@code ["a", nil]}. */
 public final class ReplyText {
     private static final int MAX_CHARS = 200;
     private static final String MORE = "...";
@@ -15,7 +15,7 @@ public final class ReplyText {
         this.bytes = bytes;
     }
 
-    /** The text; what is missing is told by three dots. */
+    /** Formats a reply. An ellipsis marks omitted parts. */
     public static String of(byte[] reply) {
         ReplyText text = new ReplyText(reply);
         if (reply.length == 0) {
@@ -25,7 +25,7 @@ public final class ReplyText {
         return text.out.length() <= MAX_CHARS ? text.out.toString() : text.out.substring(0, MAX_CHARS) + MORE;
     }
 
-    /** Adds the next value; whether there may be another. */
+    /** Appends the next value. Returns false if the input or the output limit is exhausted. */
     private boolean value() {
         if (at >= bytes.length || out.length() > MAX_CHARS) {
             out.append(out.toString().endsWith(MORE) ? "" : MORE);
@@ -92,7 +92,7 @@ public final class ReplyText {
         try {
             return Integer.parseInt(line);
         } catch (NumberFormatException e) {
-            return 0; // it was cut off here
+            return 0; // the reply was truncated here
         }
     }
 }

@@ -3,8 +3,8 @@ package io.clusterjar.requests;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Lies in wait for requests that match, counts them, and says what becomes of those that are meant. One trap may stand
- * at several nodes, on any of their loops.
+ * A rule that counts matching requests and applies an action to a range of them. Thread-safe, because nodes on
+ * different event loops can share a rule.
  */
 public final class Trap {
     private final RequestFilter filter;
@@ -15,19 +15,14 @@ public final class Trap {
     private final AtomicLong matched = new AtomicLong();
     private final AtomicLong sprung = new AtomicLong();
 
-    /** Hears of each request that a trap did something to. */
+    /** A listener for the requests that trigger a rule. */
     @FunctionalInterface
     public interface Witness {
-        /** Called on the node's loop, before it is done. */
+        /** Called on the node's event loop before the action runs. */
         void sprung(Asked request);
     }
 
-    /**
-     * A trap.
-     *
-     * @param first of the requests that match, from 1, the first that is meant
-     * @param last the last that is meant
-     */
+    /** Creates a rule for matches number {@code first} to {@code last} inclusive, counted from 1. */
     public Trap(RequestFilter filter, long first, long last, Deed deed, Witness witness) {
         this.filter = filter;
         this.first = first;
@@ -36,17 +31,15 @@ public final class Trap {
         this.witness = witness;
     }
 
-    /** What becomes of requests that are meant. */
     public Deed deed() {
         return deed;
     }
 
-    /** Whether it has anything to do at that node. */
     public boolean concerns(String node) {
         return filter.concerns(node);
     }
 
-    /** Meets a request; whether {@link #deed} is to be done. */
+    /** Counts the request if it matches, and returns true if {@link #deed} must be applied. */
     public boolean springs(Asked request) {
         if (!filter.meets(request)) {
             return false;
@@ -60,12 +53,10 @@ public final class Trap {
         return true;
     }
 
-    /** How many requests matched so far. */
     public long matched() {
         return matched.get();
     }
 
-    /** To how many of them it did something. */
     public long sprung() {
         return sprung.get();
     }

@@ -1,7 +1,9 @@
 /**
- * Requests as tests speak of them: which are meant, what is to become of them, and what became of them.
+ * Request filters, request faults and journal records. A {@link Trap} applies a {@link Deed} to requests that match a
+ * {@link RequestFilter}; an {@link ExchangeLog} records requests and replies.
  *
- * <p>It knows neither nodes nor the network: the engine meets the requests, the network keeps the faults.
+ * <p>Must not depend on nodes or the virtual network. The engine intercepts the requests, and the network owns the
+ * faults.
  */
 @NullMarked
 package io.clusterjar.requests;

@@ -1,10 +1,10 @@
 package io.clusterjar.engine.acl;
 
-/** A rule that cannot be taken; nobody's rights have changed. Its message is Redis' own. Carries no stack trace. */
+/** Thrown for an invalid ACL rule, with Redis' message and no stack trace. No permissions have changed. */
 public final class BadRule extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Rules that come in files are told with the words of this one only: others may hold a password. */
+    /** ACL file errors quote the rule only in this case, because other rules may contain a password. */
     private final boolean aboutName;
 
     private BadRule(String message, boolean aboutName) {
@@ -24,12 +24,11 @@ public final class BadRule extends RuntimeException {
         return new BadRule("Unknown command or category name in ACL", true);
     }
 
-    /** Whether it names a command or a category that there is not. */
+    /** Returns true if the rule names an unknown command or category. */
     public boolean isAboutName() {
         return aboutName;
     }
 
-    /** What is wrong. */
     public String text() {
         return String.valueOf(getMessage());
     }

@@ -11,33 +11,28 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Which commands may be run: a bit for each, and the words that allow a command only with them. */
+/** The commands that a selector allows: one bit per command, plus the allowed first arguments. */
 final class CommandRights {
-    /**
-     * Where a node does not have one of these, a rule that is made for {@code redis-server} and names it says nothing,
-     * but must not be refused.
-     */
+    /** Commands that a node may lack. Rules written for {@code redis-server} may name them, and then have no effect. */
     private static final Set<String> MAY_BE_ABSENT = Set.of("bgrewriteaof");
 
     private final RuledCommands table;
     private final long[] allowed = new long[RuledCommand.LIMIT / Long.SIZE];
-    /** Commands that are allowed with one of these first arguments. */
+    /** Commands that are allowed only with one of these first arguments. */
     private final Map<RuledCommand, Set<String>> firstWords = new LinkedHashMap<>();
-    /** The rules since the last {@code +@all} or {@code -@all} in order, each by its text after the sign. */
+    /** The rules since the last {@code +@all} or {@code -@all}, in order, keyed by their text without the sign. */
     private Map<String, String> rules = new LinkedHashMap<>();
     /** The keys of {@link #rules}, sorted so that the subcommands of a command form a range. */
     private final TreeSet<String> ruleNames = new TreeSet<>();
 
     private boolean any;
-    /** It began with all commands, those that are not known yet among them. */
+    /** True if the rules start with {@code +@all}, which includes commands registered later. */
     private boolean fromAll;
 
-    /** None. */
     CommandRights(RuledCommands table) {
         this.table = table;
     }
 
-    /** The same rights. */
     CommandRights copy() {
         CommandRights copy = new CommandRights(table);
         System.arraycopy(allowed, 0, copy.allowed, 0, allowed.length);
@@ -51,7 +46,6 @@ final class CommandRights {
 
     // ---- rules
 
-    /** {@code +@all} and {@code -@all}. */
     void setAll(boolean all) {
         Arrays.fill(allowed, all ? -1 : 0);
         any = all;
@@ -61,7 +55,7 @@ final class CommandRights {
         ruleNames.clear();
     }
 
-    /** {@code +} or {@code -}, and a command, {@code container|sub}, or a category after its {@code @}. */
+    /** Applies a {@code +} or {@code -} rule for a command, {@code container|sub} or {@code @category}. */
     void apply(String rule) {
         boolean allow = rule.charAt(0) == '+';
         if (rule.startsWith("@", 1)) {
@@ -73,7 +67,7 @@ final class CommandRights {
         }
     }
 
-    /** The command of that name; null when it is one that a node may lack. */
+    /** Resolves a command name. Returns null for an absent optional command. */
     private @Nullable RuledCommand named(String name) {
         RuledCommand command = table.find(name);
         if (command == null && !MAY_BE_ABSENT.contains(Rules.lower(name))) {
@@ -82,7 +76,7 @@ final class CommandRights {
         return command;
     }
 
-    /** {@code config|get}, or a command with its first word: {@code select|0}. */
+    /** Allows a subcommand ({@code config|get}) or a first argument ({@code select|0}). */
     private void allowPart(String name) {
         int bar = name.lastIndexOf('|');
         String word = name.substring(bar + 1);
@@ -95,7 +89,7 @@ final class CommandRights {
             change(name, true);
             return;
         } else if (Rules.hasBlanks(word) || word.indexOf('"') >= 0 || word.indexOf('\'') >= 0) {
-            throw BadRule.syntax(); // Redis takes it, and ends when it has to show it
+            throw BadRule.syntax(); // Redis accepts this, then crashes when it lists the user
         } else if (command != null) {
             firstWords.computeIfAbsent(command, unused -> new LinkedHashSet<>()).add(Rules.lower(word));
         }
@@ -128,7 +122,7 @@ final class CommandRights {
         note((allow ? "+" : "-") + Rules.lower(name));
     }
 
-    /** What is said of a container holds for its subcommands. */
+    /** A rule for a container also applies to its subcommands. */
     private void change(RuledCommand command, boolean allow) {
         set(command, allow);
         firstWords.remove(command);
@@ -147,7 +141,7 @@ final class CommandRights {
         }
     }
 
-    /** Keeps the rule, in place of earlier ones about the same command or its parts. */
+    /** Records a rule, replacing earlier rules for the same command or its subcommands. */
     private void note(String rule) {
         String name = rule.substring(1);
         Set<String> parts = ruleNames.subSet(name + '|', name + (char) ('|' + 1));
@@ -158,14 +152,12 @@ final class CommandRights {
         ruleNames.add(name);
     }
 
-    // ---- verdicts
+    // ---- permission checks
 
-    /** Whether every command may be run. */
     boolean isAny() {
         return any;
     }
 
-    /** Whether a command may be run with these words. */
     boolean allows(RuledCommand command, Args args) {
         int number = command.number();
         if (any
@@ -177,7 +169,7 @@ final class CommandRights {
         return words != null && words.stream().anyMatch(word -> args.is(1, word));
     }
 
-    /** The rules that make the same rights anew. */
+    /** Returns the rules that recreate these permissions. */
     @Override
     public String toString() {
         return (fromAll ? "+@all" : "-@all") + (rules.isEmpty() ? "" : " " + String.join(" ", rules.values()));

@@ -1,21 +1,17 @@
 package io.clusterjar.engine.acl;
 
 /**
- * What a user was not allowed.
+ * An ACL denial.
  *
- * @param user the name under which he is known, or wants to be
- * @param object the command's name, the key or the channel
+ * @param user the current user name or, for a failed authentication, the requested one
+ * @param object the command name, key or channel
  */
 public record Denial(String user, Reason reason, String object) {
-    /** What was missing. What stands further down is the better reason, where several parts of his rights have one. */
+    /** The missing permission. If selectors fail for different reasons, the one declared last is reported. */
     public enum Reason {
-        /** The right to run the command. */
         COMMAND("command", "no permission to execute the command or subcommand"),
-        /** The right to what it does with a key. */
         KEY("key", "no permission to touch the specified keys"),
-        /** The right password, or the user. */
         AUTH("auth", "no permission"),
-        /** The right to a channel. */
         CHANNEL("channel", "no permission to access one of the channels used as arguments");
 
         private final String word;
@@ -26,23 +22,20 @@ public record Denial(String user, Reason reason, String object) {
             this.whenExecuted = whenExecuted;
         }
 
-        /** As {@code ACL LOG} names it. */
+        /** Returns the name used by {@code ACL LOG}. */
         public String word() {
             return word;
         }
     }
 
-    /** Where it happened. */
+    /** The context reported by {@code ACL LOG}. */
     public enum Context {
-        /** In a request of its own. */
         TOPLEVEL,
-        /** In a transaction. */
         MULTI,
-        /** In a script or function. */
         LUA
     }
 
-    /** What the client is told, without a code. */
+    /** Returns the client's error text without its code. It does not reveal the key or channel. */
     public String text() {
         return switch (reason) {
             case KEY -> "No permissions to access a key";
@@ -51,7 +44,7 @@ public record Denial(String user, Reason reason, String object) {
         };
     }
 
-    /** What an administrator is told. */
+    /** Returns the verbose text used by {@code ACL DRYRUN}. */
     public String fullText() {
         return "User " + user + " has no permissions to "
                 + (reason == Reason.COMMAND
@@ -59,7 +52,7 @@ public record Denial(String user, Reason reason, String object) {
                         : "access the '" + object + "' " + reason.word);
     }
 
-    /** What the client is told who was allowed it when the transaction was made, without a code. */
+    /** Returns the error text, without its code, for a command that was allowed when queued but not at {@code EXEC}. */
     public String textForTransaction() {
         return "ACLs rules changed between the moment the transaction was accumulated and the EXEC call. "
                 + "This command is no longer allowed for the following reason: " + reason.whenExecuted;

@@ -4,17 +4,15 @@ import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeyFinder;
 import io.clusterjar.protocol.Args;
 
-/** The keys of the call that is judged, looked for once however many selectors ask. */
+/** The key positions of the command being checked, computed once for all selectors. */
 final class FoundKeys {
     private final KeyFinder finder = new KeyFinder();
     private boolean searched;
 
-    /** Another call is judged. */
     void forget() {
         searched = false;
     }
 
-    /** The keys of the call. */
     KeyFinder in(CommandSpec command, Args args) {
         if (!searched) {
             finder.find(command, args);

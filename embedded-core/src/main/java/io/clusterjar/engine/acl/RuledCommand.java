@@ -3,17 +3,16 @@ package io.clusterjar.engine.acl;
 import io.clusterjar.command.CommandSpec;
 import java.util.List;
 
-/** A command as rules see it. */
+/** A command, as seen by ACL rules. */
 public interface RuledCommand {
-    /** Most commands and subcommands that there can be. */
+    /** Maximum number of commands and subcommands. */
     int LIMIT = 1024;
 
-    /** Its number among the commands of its node, less than {@link #LIMIT}: rights are kept as bits. */
+    /** Returns the command's index in permission bitmaps, which is less than {@link #LIMIT}. */
     int number();
 
-    /** Its row. */
     CommandSpec spec();
 
-    /** Its subcommands. */
+    /** Returns the subcommands. */
     List<? extends RuledCommand> children();
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Rules as text: one char a byte (ISO 8859-1), and of letters only ASCII's have two cases. */
+/** Parsing helpers for ACL rules. Text has one char per byte (ISO 8859-1), and case folding applies to ASCII only. */
 public final class Rules {
     private Rules() {}
 
@@ -25,7 +25,7 @@ public final class Rules {
         return c >= 'A' && c <= 'Z';
     }
 
-    /** Whether a name or a pattern could not stand in a line with others. */
+    /** Returns true if the text contains whitespace or NUL, which names and patterns must not. */
     public static boolean hasBlanks(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) == 0 || isBlank(text.charAt(i))) {
@@ -40,10 +40,9 @@ public final class Rules {
     }
 
     /**
-     * The rules that {@code words} say, of which those in round brackets are one, though it may be spread over many
-     * words.
+     * Merges the arguments of each parenthesised selector into one rule.
      *
-     * @throws BadRule when a bracket is not closed; its message is the word that opens it
+     * @throws BadRule if a parenthesis is not closed; the message is the argument that opens it
      */
     public static List<String> join(List<String> words) {
         List<String> rules = new ArrayList<>(words.size());
@@ -71,7 +70,7 @@ public final class Rules {
         return rules;
     }
 
-    /** The words of a line as Redis splits it, quoted ones among them; null when a quote is not closed. */
+    /** Splits a line like Redis' {@code sdssplitargs}. Returns null if the quoting is invalid. */
     public static @Nullable List<String> split(String line) {
         List<String> words = new ArrayList<>();
         int at = 0;
@@ -91,7 +90,7 @@ public final class Rules {
         }
     }
 
-    /** Where the word ends that begins at {@code from}; negative when it does not. */
+    /** Reads one token and returns its end, or -1 if the quoting is invalid. */
     private static int readWord(String line, int from, StringBuilder word) {
         int at = from;
         while (at < line.length() && !isBlank(line.charAt(at))) {
@@ -101,7 +100,7 @@ public final class Rules {
                 continue;
             }
             at = readQuoted(line, at, c, word);
-            // Nothing may follow a closing quote but the end of the word.
+            // A closing quote must end the token.
             if (at < 0 || (at < line.length() && !isBlank(line.charAt(at)))) {
                 return -1;
             }

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A part of a user's rights that stands for itself: commands, and the keys and channels on which they may be run. A
- * user may what any of his selectors allows.
+ * An ACL selector: a self-contained set of commands, key patterns and channel patterns. A user may run a command if any
+ * one selector allows it.
  */
 public final class Selector {
     static final long ALLOWED = -1;
@@ -26,7 +26,7 @@ public final class Selector {
     private static final int WRITE = 2;
     private static final int CHANGES = KeyFlag.INSERT | KeyFlag.DELETE | KeyFlag.UPDATE;
 
-    /** Keys that match, and what may be done with them. */
+    /** A key pattern with its read and write permissions. */
     private static final class KeyPattern {
         final byte[] glob;
         final int access;
@@ -53,7 +53,7 @@ public final class Selector {
     private boolean anyKey;
     private boolean anyChannel;
 
-    /** Allows nothing but, if asked for, all channels. */
+    /** Creates a selector that allows no commands or keys. */
     Selector(RuledCommands table, boolean anyChannel) {
         this(new CommandRights(table), anyChannel);
     }
@@ -63,7 +63,6 @@ public final class Selector {
         this.anyChannel = anyChannel;
     }
 
-    /** The same rights. */
     Selector copy() {
         Selector copy = new Selector(commands.copy(), anyChannel);
         copy.keys.addAll(keys);
@@ -76,7 +75,7 @@ public final class Selector {
 
     // ---- rules
 
-    /** Changes the rights as {@code rule} says; {@link BadRule} when it makes no sense. */
+    /** Applies a rule, or throws {@link BadRule} if it is invalid. */
     void apply(String rule) {
         switch (Rules.lower(rule)) {
             case "allkeys", "~*" -> allKeys(true);
@@ -111,7 +110,9 @@ public final class Selector {
         channelPatterns = new LinkedHashSet<>();
     }
 
-    /** {@code %R~}, {@code %W~} or {@code %RW~}, in any case and order, and the pattern. */
+    /**
+     * Parses a pattern prefixed by {@code %R~}, {@code %W~} or {@code %RW~}, with the letters in any case and order.
+     */
     private void addKeys(String rule) {
         requirePattern(anyKey, "allkeys", "resetkeys", "patterns");
         int access = 0;
@@ -167,16 +168,15 @@ public final class Selector {
         }
     }
 
-    // ---- verdicts
+    // ---- permission checks
 
-    /** Whether it allows everything. */
     boolean isUnrestricted() {
         return commands.isAny() && anyKey && anyChannel;
     }
 
     /**
-     * {@link #ALLOWED}, or what is missing: the greater, the better it tells why. {@link #reasonOf} and {@link #wordOf}
-     * take it apart.
+     * Returns {@link #ALLOWED} or a packed denial, to be read with {@link #reasonOf} and {@link #wordOf}. A greater
+     * value is more specific.
      */
     long judge(RuledCommand command, Args args, FoundKeys found) {
         if (!commands.allows(command, args)) {
@@ -207,7 +207,7 @@ public final class Selector {
         return (int) verdict;
     }
 
-    /** What is done with a key: nothing at all, where it is only asked whether there is one. */
+    /** Returns the required permissions. An existence check needs neither read nor write. */
     private static int accessOf(int flags) {
         return ((flags & KeyFlag.ACCESS) != 0 ? READ : 0) | ((flags & CHANGES) != 0 ? WRITE : 0);
     }
@@ -226,7 +226,7 @@ public final class Selector {
         return Glob.matches(glob, 0, glob.length, args.buffer(), args.offset(word), args.length(word), false);
     }
 
-    /** Who leaves a channel, or asks about channels, may. */
+    /** Unsubscribing and {@code PUBSUB} need no channel permission. */
     private long judgeChannels(RuledCommand command, Args args) {
         return switch (command.spec().name()) {
             case "publish", "spublish" -> judgeChannels(args, 2, false);
@@ -257,7 +257,7 @@ public final class Selector {
         return false;
     }
 
-    /** Whether it allows {@code channel}; a pattern of channels is allowed only where it is in the rules itself. */
+    /** Returns true if the channel is allowed. A pattern is allowed only if a rule contains exactly that pattern. */
     boolean mayHear(byte[] channel, boolean pattern) {
         return anyChannel
                 || (pattern
@@ -265,17 +265,16 @@ public final class Selector {
                         : channels.stream().anyMatch(glob -> Glob.matches(glob, channel)));
     }
 
-    /** Whether it allows all channels. */
     boolean mayHearAny() {
         return anyChannel;
     }
 
-    /** The patterns of the channels that it allows, when it does not allow all. */
+    /** Returns the allowed channel patterns. Empty if all channels are allowed. */
     Set<String> channels() {
         return channelPatterns;
     }
 
-    /** Whether it allows all keys to be read. */
+    /** Returns true if every key may be read. */
     boolean mayReadAnyKey() {
         return anyKey
                 || keys.stream()
@@ -283,21 +282,18 @@ public final class Selector {
                                 (pattern.access & READ) != 0 && pattern.glob.length == 1 && pattern.glob[0] == '*');
     }
 
-    // ---- as text
+    // ---- text form
 
-    /** The rules for commands that make the same rights anew. */
     public String commandRules() {
         return commands.toString();
     }
 
-    /** The rules for keys. */
     public String keyRules() {
         return anyKey
                 ? "~*"
                 : String.join(" ", keys.stream().map(KeyPattern::toString).toList());
     }
 
-    /** The rules for channels. */
     public String channelRules() {
         return anyChannel
                 ? "&*"
@@ -306,7 +302,7 @@ public final class Selector {
                         channels.stream().map(glob -> "&" + Bytes.text(glob)).toList());
     }
 
-    /** All rules in the order in which they can be said. */
+    /** Returns the rules that recreate this selector. */
     @Override
     public String toString() {
         String keyRules = keyRules();

@@ -14,12 +14,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As whom a client is known: his passwords, and what he may do. His rights change while clients are connected as him,
- * and hold for them at once. The node's own thread only.
+ * An ACL user with passwords and selectors. Changes apply immediately to connected clients. Used on the node's thread
+ * only.
  */
 public final class User {
     private static final int HASH_DIGITS = 64;
-    /** So much of a key is told and kept in the log: it must not fill the heap. */
+    /** Maximum length of a key in a denial, so that the ACL log cannot fill the heap. */
     private static final int SHOWN_BYTES = 64 * 1024;
 
     private final String name;
@@ -34,21 +34,20 @@ public final class User {
     /** Whether a selector other than the root selector allows everything. Those selectors never change. */
     private boolean unrestrictedBySelector;
 
-    /** One who may nothing and cannot come in. */
+    /** Creates a disabled user without command or key permissions. */
     User(String name, Users users) {
         this.name = name;
         this.users = users;
         selectors.add(users.newSelector());
     }
 
-    /** One with the same rules. */
     User copy() {
         User copy = new User(name, users);
         copy.become(this);
         return copy;
     }
 
-    /** Takes over the rules of {@code other}, who is not used any more. */
+    /** Replaces this user's rules with those of {@code other}. */
     void become(User other) {
         on = other.on;
         needsNoPassword = other.needsNoPassword;
@@ -66,7 +65,7 @@ public final class User {
 
     // ---- rules
 
-    /** Changes him as {@code rule} says; {@link BadRule} when it makes no sense. */
+    /** Applies a rule, or throws {@link BadRule} if it is invalid. */
     void apply(String rule) {
         if (!rule.isEmpty()) {
             applyTo(rule);
@@ -116,7 +115,7 @@ public final class User {
         needsNoPassword = false;
     }
 
-    /** That of the password that the rule says, or the one that it says itself. */
+    /** Returns the hash of the rule's password, or the hash that the rule contains. */
     private static String hash(String rule) {
         String said = rule.substring(1);
         if (rule.charAt(0) == '>' || rule.charAt(0) == '<') {
@@ -145,30 +144,28 @@ public final class User {
     private Selector selector(String rules) {
         Selector selector = users.newSelector();
         List<String> words = Rules.split(rules);
-        if (words != null) { // else Redis takes it for one without rules
+        if (words != null) { // otherwise Redis treats the selector as empty
             words.forEach(selector::apply);
         }
         return selector;
     }
 
-    // ---- coming in
+    // ---- authentication
 
-    /** The name. */
     public String name() {
         return name;
     }
 
-    /** Whether clients can come in as him. */
     public boolean isOn() {
         return on;
     }
 
-    /** Whether any password does. */
+    /** Returns true for a {@code nopass} user. */
     public boolean needsNoPassword() {
         return needsNoPassword;
     }
 
-    /** Whether somebody who says this password is he. */
+    /** Returns true if the user is enabled and accepts the password. */
     boolean isProvenBy(byte[] password) {
         if (!on) {
             return false;
@@ -179,19 +176,19 @@ public final class User {
         boolean proven = false;
         byte[] given = Bytes.latin1(hash(password));
         for (String known : passwords) {
-            proven |= MessageDigest.isEqual(given, Bytes.latin1(known)); // takes as long for a guess that is near
+            proven |= MessageDigest.isEqual(given, Bytes.latin1(known)); // constant-time comparison
         }
         return proven;
     }
 
-    // ---- verdicts
+    // ---- permission checks
 
-    /** Whether he may everything, so that there is no need to judge. */
+    /** Returns true if everything is allowed, so that checks can be skipped. */
     public boolean isUnrestricted() {
         return unrestricted;
     }
 
-    /** What he lacks for a call, or null when he may make it. */
+    /** Returns the denial, or null if the command is allowed. */
     public @Nullable Denial judge(RuledCommand command, Args args) {
         if (unrestricted) {
             return null;
@@ -215,7 +212,7 @@ public final class User {
                         : Bytes.text(args.buffer(), args.offset(word), Math.min(args.length(word), SHOWN_BYTES)));
     }
 
-    /** Whether he may make a call that reads keys that it does not name. */
+    /** Returns true if one selector allows both the command and reading every key, as {@code SORT ... BY} requires. */
     public boolean mayReadAnyKey(RuledCommand command, Args args) {
         if (unrestricted) {
             return true;
@@ -229,13 +226,13 @@ public final class User {
         return false;
     }
 
-    /** Whether he may be subscribed to {@code channel}, or to a pattern of channels. */
+    /** Returns true if the user may subscribe to the channel or pattern. */
     public boolean mayHear(String channel, boolean pattern) {
         byte[] bytes = Bytes.latin1(channel);
         return selectors.stream().anyMatch(selector -> selector.mayHear(bytes, pattern));
     }
 
-    /** Whether everything that {@code before} says of channels he may hear holds for him still. */
+    /** Returns true if this user still has every channel permission of {@code before}. */
     boolean hearsAllOf(User before) {
         if (selectors.stream().anyMatch(Selector::mayHearAny)) {
             return true;
@@ -245,9 +242,9 @@ public final class User {
         return before.selectors.stream().allMatch(old -> !old.mayHearAny() && patterns.containsAll(old.channels()));
     }
 
-    // ---- as text
+    // ---- text form
 
-    /** What {@code ACL GETUSER} calls flags, in its order. */
+    /** Returns the flags in the order of {@code ACL GETUSER}. */
     public List<String> flags() {
         List<String> flags = new ArrayList<>(3);
         flags.add(on ? "on" : "off");
@@ -258,17 +255,17 @@ public final class User {
         return flags;
     }
 
-    /** The SHA-256 of his passwords in hexadecimal digits. */
+    /** Returns the hexadecimal SHA-256 hashes of the passwords. */
     public List<String> passwords() {
         return List.copyOf(passwords);
     }
 
-    /** His rights; the first selector is what was said outside of brackets. */
+    /** Returns the selectors, starting with the root selector. */
     public List<Selector> selectors() {
         return Collections.unmodifiableList(selectors);
     }
 
-    /** The line that makes him anew. */
+    /** Returns the user's line in {@code ACL LIST} format. */
     @Override
     public String toString() {
         StringBuilder line = new StringBuilder("user ").append(name);

@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The users of one node, by name. There is always {@link #DEFAULT}, as whom everybody comes in at first. */
+/** The ACL users of one node, by name. The {@link #DEFAULT} user always exists. */
 public final class Users {
-    /** The name of the one that everybody is at first. */
+    /** The user of every new connection. */
     public static final String DEFAULT = "default";
 
     private final RuledCommands commands;
@@ -19,10 +19,9 @@ public final class Users {
     private @Nullable User superuser;
 
     /**
-     * Only the first one, who may everything and needs no password.
+     * Creates a table with only the default user, unrestricted and without a password.
      *
-     * @param commands what rules can name
-     * @param channelsOpen whether new users may hear all channels: {@code acl-pubsub-default}
+     * @param channelsOpen whether new selectors allow all channels ({@code acl-pubsub-default})
      */
     public Users(RuledCommands commands, BooleanSupplier channelsOpen) {
         this.commands = commands;
@@ -55,38 +54,37 @@ public final class Users {
         return new Selector(commands, channelsOpen.getAsBoolean());
     }
 
-    /** The one that everybody is at first: always the same. */
+    /** Returns the default user, which is always the same object. */
     public User first() {
         return first;
     }
 
-    /** The user of that name, or null. */
     public @Nullable User find(String name) {
         return byName.get(name);
     }
 
-    /** All of them, sorted by name. */
+    /** Returns all users sorted by name. */
     public Collection<User> all() {
         return Collections.unmodifiableCollection(byName.values());
     }
 
-    /** The user of that name, if he can come in with this password; else null. */
+    /** Returns the user if the credentials are valid, or null. */
     public @Nullable User authenticate(String name, byte[] password) {
         User user = byName.get(name);
         return user != null && user.isProvenBy(password) ? user : null;
     }
 
-    /** Gives the first user this password and no other; an empty one lets everybody in. */
+    /** Sets the only password of the default user. An empty password means {@code nopass}. */
     public void requirePassword(String password) {
         first.apply("resetpass");
         first.apply(password.isEmpty() ? "nopass" : ">" + password);
     }
 
     /**
-     * Changes a user by rules, or makes him: all of them hold, or none.
+     * Creates or modifies a user. Either all rules are applied or none.
      *
-     * @return whether he may still hear all that he could
-     * @throws BadRule in the words of {@code ACL SETUSER}
+     * @return false if the user may have lost channel permissions
+     * @throws BadRule with the error text of {@code ACL SETUSER}
      */
     public boolean change(String name, List<String> words) {
         User old = byName.get(name);
@@ -113,7 +111,7 @@ public final class Users {
         return hearsAll;
     }
 
-    /** Applies one rule to a user of that name, who must be there; {@link BadRule} in its own words. */
+    /** Applies one rule to an existing user, or throws {@link BadRule}. */
     public void apply(String name, String rule) {
         User user = byName.get(name);
         if (user == null) {
@@ -122,7 +120,7 @@ public final class Users {
         user.apply(rule);
     }
 
-    /** Removes a user; null when there is none of that name. */
+    /** Removes and returns a user, or returns null if there is none. */
     public @Nullable User remove(String name) {
         if (name.equals(DEFAULT)) {
             throw new IllegalArgumentException("name=" + name + " cannot be removed");
@@ -130,12 +128,15 @@ public final class Users {
         return byName.remove(name);
     }
 
-    /** None but the first one, to be filled and then {@link #replaceBy taken over}. */
+    /** Creates a table with only the default user, to be filled and passed to {@link #replaceBy}. */
     public Users empty() {
         return new Users(commands, channelsOpen);
     }
 
-    /** The users are those of {@code others}; who is known by name remains who he is, with the rules of theirs. */
+    /**
+     * Takes the users of {@code others}. Existing users of the same name are updated in place, so their clients stay
+     * valid.
+     */
     public void becomeLike(Users others) {
         byName.keySet().retainAll(others.byName.keySet());
         others.byName.forEach((name, other) -> {
@@ -146,7 +147,7 @@ public final class Users {
         });
     }
 
-    /** Takes over all users of {@code others}; the first one remains who he is, with the rules of theirs. */
+    /** Replaces all users with those of {@code others}. Only the default user is updated in place. */
     public void replaceBy(Users others) {
         byName.clear();
         byName.putAll(others.byName);

@@ -1,6 +1,8 @@
 /**
- * Who may do what: users, the rules that say what each may run, and on which keys and channels, and the verdict on a
- * call. Knows commands by their rows only: neither connections nor the node.
+ * ACL users, rules and permission checks. {@link Users} holds each {@link User}, whose {@link Selector}s allow a
+ * command or produce a {@link Denial}.
+ *
+ * <p>Must not depend on connections or the engine. Commands are visible only as {@link RuledCommand}.
  */
 @NullMarked
 package io.clusterjar.engine.acl;

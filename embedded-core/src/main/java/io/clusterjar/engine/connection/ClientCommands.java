@@ -16,11 +16,10 @@ import io.clusterjar.protocol.Args;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code CLIENT}: what connections say of themselves and do to each other. */
+/** The handlers of the {@code CLIENT} subcommands. */
 public final class ClientCommands implements CommandGroup {
     private final TrackingCommands tracking;
 
-    /** Commands of one node. */
     public ClientCommands(Tracking tracking) {
         this.tracking = new TrackingCommands(tracking);
     }
@@ -70,7 +69,7 @@ public final class ClientCommands implements CommandGroup {
         return call.reply().ok();
     }
 
-    /** Refuses a name that would not stand in a line of {@code CLIENT LIST}. */
+    /** Rejects a name that would break the format of {@code CLIENT LIST}. */
     static void checkName(String name) {
         if (!fitsInLine(name)) {
             throw new CommandError("ERR Client names cannot contain spaces, newlines or special characters.");

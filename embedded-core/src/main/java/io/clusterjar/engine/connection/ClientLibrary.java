@@ -3,7 +3,7 @@ package io.clusterjar.engine.connection;
 import io.clusterjar.engine.Connection;
 import org.jspecify.annotations.Nullable;
 
-/** The library that a client says it uses: {@code CLIENT SETINFO}. {@code RESET} leaves it. */
+/** The library name and version set by {@code CLIENT SETINFO}. {@code RESET} keeps them. */
 public final class ClientLibrary {
     private String name = "";
     private String version = "";
@@ -18,7 +18,7 @@ public final class ClientLibrary {
         version = newVersion;
     }
 
-    /** Its name; empty when the client does not say. */
+    /** Returns the library name, or an empty string. */
     public static String nameOf(Connection client) {
         @Nullable ClientLibrary library = client.attached(ClientLibrary.class);
         return library == null ? "" : library.name;

@@ -8,25 +8,25 @@ import io.clusterjar.engine.Session;
 import io.clusterjar.engine.pubsub.Subscriptions;
 import io.clusterjar.net.Stream;
 
-/** A client as one line of {@code CLIENT LIST}. */
+/** The formatter for one line of {@code CLIENT LIST}. */
 public final class ClientLine {
-    /** File descriptors begin here: standard streams, listener and the like come before. */
+    /** Offset from client IDs to simulated file descriptors, leaving room for standard streams and listeners. */
     private static final int FIRST_DESCRIPTOR = 7;
 
-    /** What Redis keeps for a client to send in, until it has been silent for more than two seconds. */
+    /** The size of Redis' query buffer until the client has been idle for more than two seconds. */
     private static final int QUERY_BUFFER_BYTES = 20_474;
 
     private static final long SILENT_MS = 3000;
 
     private ClientLine() {}
 
-    /** A buffer is made here only for what has not come whole; so this is what a client of Redis would have. */
+    /** Returns the value that Redis would report. A node allocates a query buffer only for incomplete requests. */
     private static int freeBytes(Connection client, int used, long nowMs) {
         int kept = nowMs - client.lastActiveMs() < SILENT_MS ? QUERY_BUFFER_BYTES : 0;
         return Math.max(0, Math.max(kept, client.queryBufferCapacity()) - used);
     }
 
-    /** The line of {@code client} at {@code nowMs}, wall time. */
+    /** Formats a client at the given wall time. */
     public static String of(Connection client, long nowMs) {
         return append(new StringBuilder(320), client, nowMs).toString();
     }

@@ -4,7 +4,7 @@ import io.clusterjar.command.CommandError;
 import io.clusterjar.engine.Connection;
 import java.util.Locale;
 
-/** What {@code CLIENT LIST} and {@code CLIENT KILL} mean by a type. */
+/** The {@code TYPE} filter of {@code CLIENT LIST} and {@code CLIENT KILL}. */
 enum ClientType {
     NORMAL,
     MASTER,

@@ -17,21 +17,14 @@ import io.clusterjar.command.Secrets;
 import io.clusterjar.protocol.Args;
 import java.util.BitSet;
 
-/** The rows of the commands about the connection itself. */
+/** The definitions of the connection commands. */
 enum ConnectionCommand implements CommandRow {
-    /** {@code PING}. */
     PING("ping", -1, FAST | SENTINEL, AclCategory.CONNECTION),
-    /** {@code ECHO}. */
     ECHO("echo", 2, LOADING | STALE | FAST, AclCategory.CONNECTION),
-    /** {@code SELECT}. */
     SELECT("select", 2, LOADING | STALE | FAST, AclCategory.CONNECTION),
-    /** {@code QUIT}. */
     QUIT("quit", -1, NOSCRIPT | LOADING | STALE | FAST | NO_AUTH | ALLOW_BUSY, AclCategory.CONNECTION),
-    /** {@code RESET}. */
     RESET("reset", 1, NOSCRIPT | LOADING | STALE | FAST | NO_AUTH | ALLOW_BUSY, AclCategory.CONNECTION),
-    /** {@code HELLO}. */
     HELLO("hello", -1, NOSCRIPT | LOADING | STALE | FAST | NO_AUTH | ALLOW_BUSY | SENTINEL, AclCategory.CONNECTION),
-    /** {@code AUTH}. */
     AUTH("auth", -2, NOSCRIPT | LOADING | STALE | FAST | NO_AUTH | ALLOW_BUSY | SENTINEL, AclCategory.CONNECTION);
 
     private final CommandSpec spec;
@@ -65,7 +58,7 @@ enum ConnectionCommand implements CommandRow {
     }
 
     private static void markPassword(Args args, BitSet words) {
-        if (args.count() <= 3) { // else it is no AUTH, and Redis looks no further
+        if (args.count() <= 3) { // Redis reports a syntax error before it redacts anything
             words.set(1, args.count());
         }
     }

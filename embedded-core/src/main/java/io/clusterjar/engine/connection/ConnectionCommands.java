@@ -19,18 +19,15 @@ import io.clusterjar.engine.acl.Users;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.protocol.Args;
 
-/** The commands with which a connection begins, proves who it is, and ends. */
+/**
+ * The handlers of {@code PING}, {@code ECHO}, {@code SELECT}, {@code QUIT}, {@code RESET}, {@code HELLO} and
+ * {@code AUTH}.
+ */
 public final class ConnectionCommands implements CommandGroup {
 
     private final PubSub pubSub;
     private final Tracking tracking;
 
-    /**
-     * Commands of one node.
-     *
-     * @param pubSub the node's registry, in which a connection that begins anew is forgotten
-     * @param tracking the node's client-side caching, likewise
-     */
     public ConnectionCommands(PubSub pubSub, Tracking tracking) {
         this.pubSub = pubSub;
         this.tracking = tracking;
@@ -102,7 +99,7 @@ public final class ConnectionCommands implements CommandGroup {
         return call.reply().status("RESET");
     }
 
-    // ---- who it is
+    // ---- authentication
 
     private static CallOutcome hello(Call call) {
         EngineCall own = EngineCall.of(call);

@@ -11,7 +11,7 @@ import io.clusterjar.protocol.Args;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** {@code CLIENT KILL}: whom it means, and what becomes of them. */
+/** The filters and execution of {@code CLIENT KILL}. */
 final class KillCommand {
     private @Nullable String address;
     private @Nullable String localAddress;
@@ -89,7 +89,7 @@ final class KillCommand {
                 && !(spareCaller && client == caller);
     }
 
-    /** Our master has no user. */
+    /** The master link has no user. */
     private static boolean isOf(String user, Connection client) {
         return client.kind() != Caller.Kind.MASTER
                 && user.equals(client.session().user().name());

@@ -26,8 +26,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client-side caching: remembers which client read which key and tells it, once, when the key is changed; or tells
- * broadcasting clients of every change under their prefixes, once a turn. Keys are those of all databases alike.
+ * Client-side caching, like Redis' {@code tracking.c}. In the default mode, a client gets one invalidation when a key
+ * that it has read changes. In broadcast mode, it gets all changes under its prefixes once per iteration. Databases are
+ * not distinguished.
  */
 public final class Tracking implements KeyListener, CallListener {
     private static final String CHANNEL = "__redis__:invalidate";
@@ -35,27 +36,26 @@ public final class Tracking implements KeyListener, CallListener {
     private final Engine engine;
     private final KeyEvents.Ear ear;
     private final KeyFinder keys = new KeyFinder();
-    /** Ids of the readers of each key, the key read longest ago first. */
+    /** The IDs of the clients that have read each key, oldest key first. */
     private final Map<String, Set<Long>> readers = new LinkedHashMap<>();
 
     private final Map<String, Prefix> prefixes = new TreeMap<>();
     private final Map<Long, Connection> clients = new LinkedHashMap<>();
     private long items;
 
-    /** Clients of one prefix, and what was changed under it in this turn: by whom, null when by nobody's command. */
+    /** The clients of one prefix and the keys changed in this iteration, each with its writer or null. */
     private static final class Prefix {
         final Set<Connection> clients = new LinkedHashSet<>();
         final Map<String, @Nullable Connection> changed = new TreeMap<>();
     }
 
-    /** Of the clients of {@code engine}. */
     public Tracking(Engine engine) {
         this.engine = engine;
         ear = engine.addKeyListener(this);
         engine.addCallListener(this);
     }
 
-    // ---- on and off
+    // ---- enabling and disabling
 
     static TrackingState of(Connection client) {
         return client.attach(TrackingState.class, TrackingState::new);
@@ -89,7 +89,7 @@ public final class Tracking implements KeyListener, CallListener {
         }
     }
 
-    /** Ends it. What the client read is forgotten as the keys are changed. */
+    /** Disables tracking. The client's table entries are removed lazily, when their keys change. */
     void disable(Connection client) {
         TrackingState state = of(client);
         if (!state.on) {
@@ -110,12 +110,12 @@ public final class Tracking implements KeyListener, CallListener {
         listen();
     }
 
-    /** As long as somebody tracks, or keys are remembered that somebody read. */
+    /** Key events are needed while there are tracking clients or tracked keys. */
     private void listen() {
         ear.listen(!clients.isEmpty() || !readers.isEmpty());
     }
 
-    /** Refuses prefixes that overlap each other or those that the client has. */
+    /** Rejects prefixes that overlap each other or the client's existing ones. */
     void checkPrefixes(Connection client, List<String> wanted) {
         for (int i = 0; i < wanted.size(); i++) {
             for (String old : of(client).prefixes) {
@@ -134,36 +134,33 @@ public final class Tracking implements KeyListener, CallListener {
         }
     }
 
-    // ---- for INFO
+    // ---- statistics
 
-    /** Clients that track. */
     public int clients() {
         return clients.size();
     }
 
-    /** Keys remembered. */
     public int keyCount() {
         return readers.size();
     }
 
-    /** Pairs of key and reader remembered. */
+    /** Returns the number of tracked pairs of key and client. */
     public long itemCount() {
         return items;
     }
 
-    /** Prefixes that somebody hears of. */
     public int prefixCount() {
         return prefixes.size();
     }
 
-    // ---- what happens
+    // ---- events
 
     @Override
     public void called(Connection client, Command command, Args args, long spentNs) {
         look(client, command, args);
     }
 
-    /** Who waits for a key has looked at it, and hears that it has changed before he gets his reply. */
+    /** Tracks the keys of a blocked command, so the client gets the invalidation before its reply. */
     @Override
     public void waits(Connection client, Command command, Args args) {
         look(client, command, args);
@@ -176,7 +173,7 @@ public final class Tracking implements KeyListener, CallListener {
         }
     }
 
-    /** He has looked when he began to wait, and not again. */
+    /** Does nothing, because the keys were tracked when the command blocked. */
     @Override
     public void gaveUp(Connection client, Command command, Args args, long spentNs) {}
 
@@ -205,8 +202,8 @@ public final class Tracking implements KeyListener, CallListener {
     }
 
     /**
-     * As in Redis, {@code NOLOOP} spares a broadcasting client only what its own commands change, and any other client
-     * whatever happens while they run.
+     * As in Redis, {@code NOLOOP} suppresses only a broadcast client's own writes. For other clients it suppresses
+     * every change made while their command runs.
      */
     private void changed(String name, @Nullable Connection by) {
         for (Map.Entry<String, Prefix> entry : prefixes.entrySet()) {
@@ -240,7 +237,7 @@ public final class Tracking implements KeyListener, CallListener {
         for (Connection client : clients.values()) {
             send(client, of(client), null);
         }
-        readers.clear(); // the keys of all databases, even if only one was flushed
+        readers.clear(); // for all databases, even if only one was flushed
         items = 0;
         listen();
     }
@@ -281,7 +278,7 @@ public final class Tracking implements KeyListener, CallListener {
         }
     }
 
-    /** Tells {@code client}, or whom it redirects to, that {@code changed} are stale; all keys when null. */
+    /** Sends an invalidation to the client or its redirect target. Null invalidates all keys. */
     private void send(Connection client, TrackingState state, @Nullable List<String> changed) {
         Connection target = client;
         if (state.redirect != 0) {
@@ -314,7 +311,7 @@ public final class Tracking implements KeyListener, CallListener {
 
     private static void payload(RespWriter out, @Nullable List<String> changed, Connection tracked) {
         if (changed == null) {
-            // Redis takes the null of the client that reads, not of the one that is told.
+            // Redis encodes the null for the tracking client's protocol, not the receiver's.
             out.raw(tracked.protocolVersion() == 3 ? "_\r\n" : "$-1\r\n");
             return;
         }

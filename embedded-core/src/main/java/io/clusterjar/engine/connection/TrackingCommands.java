@@ -9,7 +9,7 @@ import io.clusterjar.protocol.Args;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code CLIENT TRACKING} and its like. */
+/** The handlers of {@code CLIENT TRACKING}, {@code TRACKINGINFO}, {@code CACHING} and {@code GETREDIR}. */
 final class TrackingCommands {
     private final Tracking tracking;
 

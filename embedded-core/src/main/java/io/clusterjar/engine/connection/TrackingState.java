@@ -4,12 +4,12 @@ import io.clusterjar.engine.ClientMemory;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** How keys are tracked for one client. */
+/** The tracking options of one client. */
 final class TrackingState implements ClientMemory.Attachment {
     /** Redis counts 32 bytes per radix tree node, and a prefix has about two nodes. */
     private static final int PREFIX_BYTES = 64;
 
-    /** Whether the end of the client will be heard. */
+    /** True once the close listener is registered. */
     boolean heard;
 
     boolean on;
@@ -18,9 +18,9 @@ final class TrackingState implements ClientMemory.Attachment {
     boolean optOut;
     boolean noLoop;
     boolean brokenRedirect;
-    /** Id of the client that gets the invalidations; 0 for the client itself. */
+    /** The ID of the client that receives the invalidations, or 0 for this client. */
     long redirect;
-    /** Prefixes of a broadcasting client, in the order of their bytes. */
+    /** The broadcast prefixes in byte order. */
     final Set<String> prefixes = new TreeSet<>();
 
     @Override
@@ -39,7 +39,7 @@ final class TrackingState implements ClientMemory.Attachment {
         prefixes.clear();
     }
 
-    /** Its letters in {@code CLIENT LIST}. */
+    /** Returns the tracking flags for {@code CLIENT LIST}. */
     String letters() {
         return !on ? "" : "t" + (brokenRedirect ? "R" : "") + (broadcast ? "B" : "");
     }

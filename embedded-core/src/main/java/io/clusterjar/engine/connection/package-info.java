@@ -1,5 +1,7 @@
 /**
- * The commands about connections, and client-side caching: which clients hear when a key that they read is changed.
+ * Connection commands and client-side caching: {@link ConnectionCommands}, {@link ClientCommands} and {@link Tracking}.
+ *
+ * <p>Must not depend on replication, cluster or persistence code.
  */
 @NullMarked
 package io.clusterjar.engine.connection;

@@ -6,18 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells those who listen what becomes of keys, in the order in which they were added. While nobody listens it costs
- * nothing.
+ * The dispatcher of key events. Listeners are called in registration order. Without enabled listeners it costs nothing.
  */
 public final class KeyEvents {
     private final List<Ear> ears = new ArrayList<>();
     private int listening;
     private boolean muted;
 
-    /** Nobody listens yet. */
     public KeyEvents() {}
 
-    /** The end of a listener that hears: open only while there is somebody whom the listener would tell. */
+    /** A listener's registration. The listener enables it only while it needs events. */
     public final class Ear {
         private final KeyListener listener;
         private boolean open;
@@ -26,7 +24,6 @@ public final class KeyEvents {
             this.listener = listener;
         }
 
-        /** Begins or ends listening. */
         public void listen(boolean wanted) {
             if (open != wanted) {
                 open = wanted;
@@ -35,24 +32,23 @@ public final class KeyEvents {
         }
     }
 
-    /** A listener that hears nothing before it opens its ear. */
+    /** Registers a listener, initially disabled. */
     public Ear add(KeyListener listener) {
         Ear ear = new Ear(listener);
         ears.add(ear);
         return ear;
     }
 
-    /** Says whether what comes now is told to nobody. */
+    /** Suppresses all key events while set. */
     public void mute(boolean wanted) {
         muted = wanted;
     }
 
-    /** Whether nobody listens, so that no key need be copied to be told. */
+    /** Returns true if no listener receives events, so that keys need not be copied. */
     public boolean isIdle() {
         return listening == 0 || muted;
     }
 
-    /** Tells that a key has changed. */
     public void changed(Database db, byte[] key) {
         for (int i = 0; !isIdle() && i < ears.size(); i++) {
             Ear ear = ears.get(i);
@@ -62,7 +58,7 @@ public final class KeyEvents {
         }
     }
 
-    /** Tells that a key has gone that no command deleted: its time had come, or its room was needed. */
+    /** Reports a key that expired or was evicted. */
     public void vanished(Database db, byte[] key) {
         for (int i = 0; !isIdle() && i < ears.size(); i++) {
             Ear ear = ears.get(i);
@@ -72,7 +68,7 @@ public final class KeyEvents {
         }
     }
 
-    /** All keys of a database go, or others take their place. */
+    /** Reports that a database is about to be emptied or replaced. */
     public void replacing(Database going, @Nullable Database replacement) {
         for (Ear ear : ears) {
             if (ear.open && !muted) {
@@ -81,7 +77,7 @@ public final class KeyEvents {
         }
     }
 
-    /** All keys of some databases go; there may be none. */
+    /** Reports that the databases are about to be flushed. The list may be empty. */
     public void flushing(List<Database> going) {
         for (Database db : going) {
             replacing(db, null);
@@ -93,7 +89,6 @@ public final class KeyEvents {
         }
     }
 
-    /** Tells that the turn ends. */
     public void endOfTurn() {
         for (int i = 0; listening > 0 && i < ears.size(); i++) {
             Ear ear = ears.get(i);

@@ -4,27 +4,26 @@ import io.clusterjar.store.Database;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hears what becomes of keys: transactions that watch them, clients that wait for them, caches of clients, a store.
- * Only called while it listens: see {@link KeyEvents.Ear}.
+ * A listener for key changes, such as {@code WATCH}, blocked clients or client-side caching. It is called only while
+ * its {@link KeyEvents.Ear} is enabled.
  */
 public interface KeyListener {
-    /** A key was added, changed or removed. */
+    /** Called after a key was added, modified or deleted. */
     void changed(Database db, byte[] key);
 
-    /** A key has gone that no command deleted: its time had come, or its room was needed. */
+    /** Called after a key expired or was evicted. */
     default void vanished(Database db, byte[] key) {
         changed(db, key);
     }
 
-    /** All keys of {@code going} are about to go; those of {@code replacement} take their place, if it is not null. */
+    /** Called before a database is emptied or, if {@code replacement} is not null, replaced. */
     default void replacing(Database going, @Nullable Database replacement) {}
 
     /**
-     * A flush is about to remove all keys of some databases, each of which {@link #replacing} has told; there may have
-     * been none.
+     * Called once per flush, before keys are removed and after {@link #replacing} for each affected database, if any.
      */
     default void flushing() {}
 
-    /** The end of a turn, when replicas have been fed and before replies leave. */
+    /** Called at the end of an iteration, after propagation and before replies are sent. */
     default void endOfTurn() {}
 }

@@ -2,7 +2,7 @@ package io.clusterjar.engine.keys;
 
 import java.util.Arrays;
 
-/** A key of a numbered database, as a map's key. The bytes must not change. */
+/** A key with its database index, for use as a map key. The bytes must not be modified. */
 public record KeyName(int database, byte[] key) {
     @Override
     public boolean equals(Object other) {

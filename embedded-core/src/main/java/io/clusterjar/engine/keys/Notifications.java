@@ -4,38 +4,34 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.command.KeyEvent;
 import org.jspecify.annotations.Nullable;
 
-/** Keyspace notifications: what happens to keys, published to those who asked for that class of events. */
+/** Keyspace notifications, published for the event classes in {@code notify-keyspace-events}. */
 public final class Notifications {
     private @Nullable Publisher publisher;
     private int classes;
     private boolean muted;
 
-    /** Says where they go. */
     public void publisher(Publisher publisher) {
         this.publisher = publisher;
     }
 
-    /** Says whether what comes now is told to nobody. */
     public void mute(boolean wanted) {
         muted = wanted;
     }
 
-    /** Sets what {@code notify-keyspace-events} says, as bits of {@link KeyEvent}. */
+    /** Sets the enabled event classes as {@link KeyEvent} bits. */
     public void classes(int bits) {
         classes = bits;
     }
 
-    /** Whether events of that class are asked for. */
     public boolean wants(int type) {
         return (classes & type) != 0 && (classes & (KeyEvent.KEYSPACE | KeyEvent.KEYEVENT)) != 0;
     }
 
-    /** Whether any are asked for. */
     public boolean any() {
         return classes != 0;
     }
 
-    /** Tells that {@code event} happened to a key, if such events are asked for. */
+    /** Publishes an event if its class is enabled, like Redis' {@code notifyKeyspaceEvent}. */
     public void event(int database, byte[] key, int type, String event) {
         Publisher target = publisher;
         if ((classes & type) == 0 || target == null || muted) {

@@ -1,12 +1,12 @@
 package io.clusterjar.engine.keys;
 
-/** Where keyspace notifications go: the registry of subscriptions. */
+/** The destination of keyspace notifications. */
 @FunctionalInterface
 public interface Publisher {
     /**
-     * Delivers a message to this node's subscribers of {@code channel}, and of patterns that match it.
+     * Delivers a message to this node's subscribers of the channel and of matching patterns.
      *
-     * @return how many got it
+     * @return the number of receivers
      */
     int publish(byte[] channel, byte[] message);
 }

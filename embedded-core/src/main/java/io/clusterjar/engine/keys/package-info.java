@@ -1,4 +1,9 @@
-/** What becomes of keys, and who hears it: listeners, and clients that asked for keyspace notifications. */
+/**
+ * Key change events. {@link KeyEvents} dispatches them to each {@link KeyListener}, and {@link Notifications} publishes
+ * keyspace notifications.
+ *
+ * <p>Must not depend on connections, commands or the engine.
+ */
 @NullMarked
 package io.clusterjar.engine.keys;
 

@@ -1,10 +1,10 @@
 package io.clusterjar.engine.pubsub;
 
-/** Carries messages to the other nodes of a cluster. The cluster implements it. */
+/** The transport for pub/sub messages over the cluster bus. */
 public interface ClusterPublisher {
-    /** Sends a message of {@code PUBLISH} to every node that there is a link to. */
+    /** Sends a {@code PUBLISH} message to every linked node. */
     void broadcast(byte[] channel, byte[] message);
 
-    /** Sends a message of {@code SPUBLISH} to the other nodes of this node's shard. */
+    /** Sends an {@code SPUBLISH} message to the other nodes of this shard. */
     void broadcastToShard(byte[] channel, byte[] message);
 }

@@ -16,22 +16,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who hears what on one node. Clients get a message in the order in which they subscribed: those of the channel first,
- * then those of patterns. The node's own thread only.
+ * The subscription registry of one node. A message goes to channel subscribers first and then to pattern subscribers,
+ * each in subscription order. Used on the node's thread only.
  */
 public final class PubSub implements Publisher {
     private final Map<String, Set<Connection>> channels = new LinkedHashMap<>();
     private final Map<String, Set<Connection>> shardChannels = new LinkedHashMap<>();
-    /** The names of {@link #shardChannels} by slot, for a node may lose thousands of slots at once. */
+    /** An index of {@link #shardChannels} by slot, because a node can lose thousands of slots at once. */
     private final Map<Integer, Set<String>> shardChannelsBySlot = new LinkedHashMap<>();
 
     private final Map<String, Listeners> patterns = new LinkedHashMap<>();
     private @Nullable ClusterPublisher cluster;
 
-    /** Those who hear a pattern. */
     private record Listeners(byte[] pattern, Set<Connection> clients) {}
 
-    /** Says who carries messages to other nodes; without it they stay here. */
+    /** Sets the cluster transport. Without one, messages stay on this node. */
     public void cluster(ClusterPublisher publisher) {
         cluster = publisher;
     }
@@ -43,7 +42,7 @@ public final class PubSub implements Publisher {
         return publish(channel, client -> message);
     }
 
-    /** As {@link #publish(byte[], byte[])}, but each client gets a message of its own. */
+    /** Publishes like {@link #publish(byte[], byte[])}, with a separate message for each client. */
     public int publish(byte[] channel, Function<Connection, byte[]> message) {
         int count = 0;
         Set<Connection> clients = channels.isEmpty() ? null : channels.get(Bytes.text(channel));
@@ -64,7 +63,7 @@ public final class PubSub implements Publisher {
         return count;
     }
 
-    /** Delivers a message to this node's subscribers of a shard channel; how many got it. */
+    /** Delivers a message to local subscribers of a shard channel and returns their number. */
     public int publishToShard(byte[] channel, byte[] message) {
         Set<Connection> clients = shardChannels.get(Bytes.text(channel));
         if (clients == null) {
@@ -76,7 +75,7 @@ public final class PubSub implements Publisher {
         return clients.size();
     }
 
-    /** {@code PUBLISH}: delivers here and to the other nodes; how many got it here. */
+    /** Implements {@code PUBLISH}. Returns the number of local receivers. */
     int publishEverywhere(byte[] channel, byte[] message) {
         int count = publish(channel, message);
         ClusterPublisher others = cluster;
@@ -86,7 +85,7 @@ public final class PubSub implements Publisher {
         return count;
     }
 
-    /** {@code SPUBLISH}: delivers here and to the other nodes of the shard; how many got it here. */
+    /** Implements {@code SPUBLISH}. Returns the number of local receivers. */
     int publishThroughShard(byte[] channel, byte[] message) {
         int count = publishToShard(channel, message);
         ClusterPublisher others = cluster;
@@ -113,9 +112,8 @@ public final class PubSub implements Publisher {
         out.bulk(message);
     }
 
-    // ---- subscribing
+    // ---- subscriptions
 
-    /** Whether {@code client} hears {@code channel}. */
     public boolean hears(Connection client, String channel) {
         Set<Connection> clients = channels.get(channel);
         return clients != null && clients.contains(client);
@@ -147,7 +145,7 @@ public final class PubSub implements Publisher {
         }
     }
 
-    /** Forgets all subscriptions without a word: the client is gone, or is as new. */
+    /** Removes all subscriptions of a closed or reset client, without confirmations. */
     public void forget(Connection client) {
         Subscriptions own = Subscriptions.of(client);
         if (own == null) {
@@ -161,7 +159,7 @@ public final class PubSub implements Publisher {
         client.subscriptions(0);
     }
 
-    /** Ends the subscriptions to all shard channels of {@code slot}, which is another node's now, and tells the clients. */
+    /** Unsubscribes all clients from the shard channels of a slot that this node has lost, and notifies them. */
     public void dropShardChannels(int slot) {
         Set<String> lost = shardChannels.isEmpty() ? null : shardChannelsBySlot.get(slot);
         if (lost == null) {
@@ -238,34 +236,31 @@ public final class PubSub implements Publisher {
                         : own.channels.size() + (long) own.patterns.size());
     }
 
-    // ---- what is heard
+    // ---- introspection
 
-    /** Channels that somebody hears, in the order in which they came. */
+    /** Returns the channels with subscribers, in order of first subscription. */
     public List<String> channels() {
         return List.copyOf(channels.keySet());
     }
 
-    /** Shard channels that somebody hears, in the order in which they came. */
+    /** Returns the shard channels with subscribers, in order of first subscription. */
     public List<String> shardChannels() {
         return List.copyOf(shardChannels.keySet());
     }
 
-    /** How many different patterns are heard. */
     public int patternCount() {
         return patterns.size();
     }
 
-    /** How many different channels are heard. */
     public int channelCount() {
         return channels.size();
     }
 
-    /** How many different shard channels are heard. */
     public int shardChannelCount() {
         return shardChannels.size();
     }
 
-    /** How many would hear a message in a channel, those who hear it twice counted twice. */
+    /** Returns the number of channel and pattern subscriptions that a message would reach. */
     int subscribersOf(byte[] channel) {
         int count = subscribers(Bytes.text(channel));
         for (Listeners listeners : patterns.values()) {
@@ -284,7 +279,6 @@ public final class PubSub implements Publisher {
         return clients == null ? 0 : clients.size();
     }
 
-    /** What one may subscribe to. */
     enum Kind {
         CHANNEL("subscribe", "unsubscribe"),
         PATTERN("psubscribe", "punsubscribe"),

@@ -16,52 +16,37 @@ import io.clusterjar.command.CommandTrait;
 import io.clusterjar.command.KeyFlag;
 import io.clusterjar.command.KeySpec;
 
-/** The rows of publish/subscribe. */
+/** The definitions of the pub/sub commands. */
 enum PubSubCommand implements CommandRow {
-    /** {@code SUBSCRIBE}. */
     SUBSCRIBE("subscribe", -2, PUBSUB | NOSCRIPT | LOADING | STALE | SENTINEL | STREAMS, 0),
-    /** {@code UNSUBSCRIBE}. */
     UNSUBSCRIBE("unsubscribe", -1, PUBSUB | NOSCRIPT | LOADING | STALE | SENTINEL | STREAMS, 0),
-    /** {@code PSUBSCRIBE}. */
     PSUBSCRIBE("psubscribe", -2, PUBSUB | NOSCRIPT | LOADING | STALE | SENTINEL | STREAMS, 0),
-    /** {@code PUNSUBSCRIBE}. */
     PUNSUBSCRIBE("punsubscribe", -1, PUBSUB | NOSCRIPT | LOADING | STALE | SENTINEL | STREAMS, 0),
-    /** {@code PUBLISH}. */
     PUBLISH("publish", 3, PUBSUB | LOADING | STALE | FAST | MAY_REPLICATE | SENTINEL, 0),
-    /** {@code SSUBSCRIBE}. */
     SSUBSCRIBE(
             "ssubscribe",
             -2,
             PUBSUB | NOSCRIPT | LOADING | STALE | SHARD_CHANNELS | STREAMS,
             0,
             KeySpec.keys(1, -1, KeyFlag.NOT_KEY)),
-    /** {@code SUNSUBSCRIBE}. */
     SUNSUBSCRIBE(
             "sunsubscribe",
             -1,
             PUBSUB | NOSCRIPT | LOADING | STALE | SHARD_CHANNELS | STREAMS,
             0,
             KeySpec.keys(1, -1, KeyFlag.NOT_KEY)),
-    /** {@code SPUBLISH}. */
     SPUBLISH(
             "spublish",
             3,
             PUBSUB | LOADING | STALE | FAST | MAY_REPLICATE | SHARD_CHANNELS,
             0,
             KeySpec.key(1, KeyFlag.NOT_KEY)),
-    /** {@code PUBSUB}. */
     PUBSUB_CONTAINER("pubsub", -2, 0, 0),
-    /** {@code PUBSUB CHANNELS}. */
     PUBSUB_CHANNELS("pubsub|channels", -2, PUBSUB | LOADING | STALE, 0),
-    /** {@code PUBSUB HELP}. */
     PUBSUB_HELP("pubsub|help", 2, LOADING | STALE, 0),
-    /** {@code PUBSUB NUMPAT}. */
     PUBSUB_NUMPAT("pubsub|numpat", 2, PUBSUB | LOADING | STALE, 0),
-    /** {@code PUBSUB NUMSUB}. */
     PUBSUB_NUMSUB("pubsub|numsub", -2, PUBSUB | LOADING | STALE, 0),
-    /** {@code PUBSUB SHARDCHANNELS}. */
     PUBSUB_SHARDCHANNELS("pubsub|shardchannels", -2, PUBSUB | LOADING | STALE, 0),
-    /** {@code PUBSUB SHARDNUMSUB}. */
     PUBSUB_SHARDNUMSUB("pubsub|shardnumsub", -2, PUBSUB | LOADING | STALE, 0);
 
     private final CommandSpec spec;

@@ -15,11 +15,10 @@ import io.clusterjar.protocol.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands of publish/subscribe. */
+/** The handlers of the pub/sub commands. */
 public final class PubSubCommands implements CommandGroup {
     private final PubSub pubSub;
 
-    /** Commands on the registry of one node. */
     public PubSubCommands(PubSub pubSub) {
         this.pubSub = pubSub;
     }
@@ -79,7 +78,7 @@ public final class PubSubCommands implements CommandGroup {
         byte[] channel = call.args().copy(1);
         int receivers =
                 isHeard(call) ? pubSub.publishEverywhere(channel, call.args().copy(2)) : pubSub.subscribersOf(channel);
-        if (!call.clusterEnabled()) { // else the bus carries it, to replicas as well
+        if (!call.clusterEnabled()) { // in a cluster, the bus also delivers it to replicas
             EngineCall.of(call).propagateToReplicas(call.args().toArray());
         }
         return call.reply().integer(receivers);
@@ -96,7 +95,7 @@ public final class PubSubCommands implements CommandGroup {
         return call.reply().integer(receivers);
     }
 
-    /** Whether a message leaves: not from a copy of the node on which a script is tried. */
+    /** Returns false in a forked script debugging session, whose messages are not delivered. */
     private static boolean isHeard(Call call) {
         return !EngineCall.of(call).engine().innerCalls().isForked();
     }

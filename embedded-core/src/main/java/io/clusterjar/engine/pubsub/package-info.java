@@ -1,6 +1,7 @@
 /**
- * Publish/subscribe: who hears which channels, and the commands for it. Knows the cluster only as somebody who carries
- * messages to other nodes.
+ * Pub/sub. {@link PubSub} holds the subscriptions of one node, and {@link PubSubCommands} implements the commands.
+ *
+ * <p>Must not depend on the cluster, which plugs in through {@link ClusterPublisher}.
  */
 @NullMarked
 package io.clusterjar.engine.pubsub;

@@ -11,35 +11,21 @@ import io.clusterjar.command.CommandSpec;
 import io.clusterjar.command.KeySpec;
 import io.clusterjar.command.Secrets;
 
-/** The rows of {@code ACL}. */
+/** The definitions of the {@code ACL} subcommands. */
 enum AclCommand implements CommandRow {
-    /** {@code ACL}. */
     ACL("acl", -2, SENTINEL, 0),
-    /** {@code ACL CAT}. */
     ACL_CAT("acl|cat", -2, NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL DELUSER}. */
     ACL_DELUSER("acl|deluser", -3, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL DRYRUN}. */
     ACL_DRYRUN("acl|dryrun", -4, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL GENPASS}. */
     ACL_GENPASS("acl|genpass", -2, NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL GETUSER}. */
     ACL_GETUSER("acl|getuser", 3, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL HELP}. */
     ACL_HELP("acl|help", 2, LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL LIST}. */
     ACL_LIST("acl|list", 2, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL LOAD}. */
     ACL_LOAD("acl|load", 2, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL LOG}. */
     ACL_LOG("acl|log", -2, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL SAVE}. */
     ACL_SAVE("acl|save", 2, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL SETUSER}. */
     ACL_SETUSER("acl|setuser", -3, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL USERS}. */
     ACL_USERS("acl|users", 2, ADMIN | NOSCRIPT | LOADING | STALE | SENTINEL, 0),
-    /** {@code ACL WHOAMI}. */
     ACL_WHOAMI("acl|whoami", 2, NOSCRIPT | LOADING | STALE | SENTINEL, 0);
 
     private final CommandSpec spec;

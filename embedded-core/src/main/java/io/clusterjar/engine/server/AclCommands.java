@@ -24,7 +24,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ACL}: users, what they may do, and what they were not allowed. */
+/** The handlers of the {@code ACL} subcommands. */
 final class AclCommands implements CommandGroup {
     private static final int DEFAULT_BITS = 256;
     private static final int BITS_LIMIT = 4096;
@@ -72,7 +72,7 @@ final class AclCommands implements CommandGroup {
         };
     }
 
-    /** Words after those that a subcommand may have. */
+    /** Rejects extra arguments of subcommands that take at most one. */
     private static void requireKnown(AclCommand row, Args args) {
         boolean one = row == AclCommand.ACL_CAT || row == AclCommand.ACL_GENPASS || row == AclCommand.ACL_LOG;
         if (one && args.count() > 3) {
@@ -161,7 +161,6 @@ final class AclCommands implements CommandGroup {
         return call.reply().integer(removed);
     }
 
-    /** {@code DRYRUN}: what a user would be told. */
     private static CallOutcome tryOut(EngineCall call) {
         Args words = call.args();
         User user = users(call).find(words.text(2));
@@ -183,7 +182,7 @@ final class AclCommands implements CommandGroup {
         return denial == null ? call.reply().ok() : call.reply().bulk(denial.fullText());
     }
 
-    // ---- the rest
+    // ---- other subcommands
 
     private static CallOutcome categories(EngineCall call) {
         if (call.args().count() == 2) {

@@ -21,7 +21,7 @@ final class AofFlushSleep implements Feed {
         this.sleepMs = sleepMs;
     }
 
-    /** Sets the duration. The feed is registered on first use, so that other nodes do not pay for it. */
+    /** Sets the duration. Registers for propagation on first use, so that other nodes do not pay for it. */
     void set(long micros) {
         durationUs = micros;
         if (micros > 0 && !registered) {

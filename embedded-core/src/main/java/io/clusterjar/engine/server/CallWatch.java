@@ -9,10 +9,7 @@ import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.acl.Denial;
 import io.clusterjar.protocol.Args;
 
-/**
- * Hears of every call, and looks only at those that took long, for the slow log and for the latency monitor, and at
- * those that were not allowed, for the log of those.
- */
+/** The call listener that feeds the slow log, the latency monitor and the ACL log. */
 final class CallWatch implements CallListener {
     private final SlowLog slowLog;
     private final LatencyMonitor latency;

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** {@code CONFIG}. */
+/** The handlers of the {@code CONFIG} subcommands. */
 final class ConfigCommands {
     private ConfigCommands() {}
 
@@ -64,7 +64,7 @@ final class ConfigCommands {
         return rewrite(call, host, path, false);
     }
 
-    /** As {@link #rewrite}, with the parameters, too, that have their default. */
+    /** Rewrites the file like {@link #rewrite}, including parameters that have their default value. */
     static CallOutcome rewriteAll(EngineCall call, ServerHost host) {
         String path = call.config().filePath();
         if (path == null) {
@@ -90,7 +90,7 @@ final class ConfigCommands {
         return call.reply().ok();
     }
 
-    /** The lines that make the users anew; none where these have a file of their own. */
+    /** Returns the {@code user} directives, or none if an ACL file is configured. */
     private static List<String> users(EngineCall call) {
         return call.config().text(ConfigKey.ACLFILE).isEmpty()
                 ? call.engine().access().users().all().stream()

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The users that a node begins with: those of its configuration, or of the file that {@code aclfile} names. */
+/** The loading and saving of ACL users, from {@code user} directives or the {@code aclfile}. */
 public final class ConfiguredUsers {
     private static final String NO_FILE =
             "ERR This Redis instance is not configured to use an ACL file. You may want to specify users via the ACL "
@@ -42,10 +42,10 @@ public final class ConfiguredUsers {
     }
 
     /**
-     * Makes the users, once the node knows all commands. A file that is not there yet holds nobody, and {@code ACL SAVE}
-     * writes it; but a process is told of one that is there.
+     * Creates the users. All commands must be registered first. For an embedded node, a missing ACL file counts as
+     * empty and {@code ACL SAVE} creates it. A server process requires the file.
      *
-     * @throws IllegalArgumentException when a rule makes no sense, the file is missing, or both a file and users are named
+     * @throws IllegalArgumentException if a rule is invalid, a required file is missing, or both sources are configured
      */
     public void load() {
         engine.access().users().replaceBy(configured());
@@ -91,7 +91,7 @@ public final class ConfiguredUsers {
         return "Error loading ACLs, opening file '" + file + "': " + reason;
     }
 
-    /** One line of the configuration; it is all that holds for its user. */
+    /** Applies one {@code user} directive, which replaces all earlier rules of that user. */
     private static void define(Users users, String line) {
         List<String> words = Rules.split(line);
         if (words == null || words.isEmpty() || Rules.hasBlanks(words.get(0))) {
@@ -111,7 +111,7 @@ public final class ConfiguredUsers {
         return engine.config().text(ConfigKey.ACLFILE);
     }
 
-    /** {@code ACL LOAD}: the users of the file and no others, or, when anything in it is wrong, the same as before. */
+    /** Implements {@code ACL LOAD}. Any error leaves the current users unchanged. */
     void reload() {
         String file = file();
         if (file.isEmpty()) {
@@ -134,7 +134,10 @@ public final class ConfiguredUsers {
         replaceBy(loaded);
     }
 
-    /** Whoever was connected as another than the first user has to come in again, as in 7.2; later ones ask less. */
+    /**
+     * Disconnects the clients of all users except the default user, as Redis 7.2 does. Later versions keep more of
+     * them.
+     */
     private void replaceBy(Users loaded) {
         List<User> gone = new ArrayList<>(engine.access().users().all());
         gone.remove(engine.access().users().first());
@@ -144,8 +147,8 @@ public final class ConfiguredUsers {
     }
 
     /**
-     * As at the node's start, but for what was saved meanwhile to a file in a directory of this machine. Whoever is
-     * connected as one of these users stays so.
+     * Restores the users of the node's start. An ACL file saved to a real directory is kept and read. Clients of the
+     * remaining users stay connected.
      */
     public void beginAnew() {
         if (!file().isEmpty()) {
@@ -163,7 +166,7 @@ public final class ConfiguredUsers {
         }
     }
 
-    /** Ends the connections of a user who is gone. */
+    /** Closes the connections of a deleted user. */
     static void expel(Engine engine, User user) {
         for (Connection client : List.copyOf(engine.connections())) {
             if (client.session().user() == user) {
@@ -172,7 +175,7 @@ public final class ConfiguredUsers {
         }
     }
 
-    /** Ends the connections that are subscribed to what {@code user} may no longer hear. */
+    /** Closes the user's connections that have a subscription which is no longer allowed. */
     static void expelSubscribers(Engine engine, User user) {
         for (Connection client : List.copyOf(engine.connections())) {
             Subscriptions subscriptions = Subscriptions.of(client);
@@ -182,7 +185,7 @@ public final class ConfiguredUsers {
         }
     }
 
-    /** Whoever was connected as him is nobody now, and hears no more than the reply to what he asks for just now. */
+    /** Deauthenticates and closes a client. The client whose command is running still gets its reply. */
     static void expel(Engine engine, Connection client) {
         client.deauthenticate();
         if (client == engine.running()) {
@@ -192,7 +195,7 @@ public final class ConfiguredUsers {
         }
     }
 
-    /** {@code ACL SAVE}. */
+    /** Implements {@code ACL SAVE}. */
     void save() {
         if (file().isEmpty()) {
             throw new CommandError(NO_FILE);
@@ -207,9 +210,9 @@ public final class ConfiguredUsers {
         }
     }
 
-    // ---- the file
+    // ---- ACL file
 
-    /** The users of a file: a line for each. What is wrong is added to {@code errors} in Redis' words. */
+    /** Parses an ACL file with one user per line, and appends Redis' error texts to {@code errors}. */
     private Users read(String file, byte[] content, StringBuilder errors) {
         Users users = engine.access().users().empty();
         List<String> lines;

@@ -19,11 +19,11 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code DEBUG}: the subcommands that tests of clients use. */
+/** The handlers of the {@code DEBUG} subcommands that client test suites use. */
 final class DebugCommands {
     private static final String STRUCT_SIZES =
             "bits:64 robj:16 dictentry:24 sdshdr5:1 sdshdr8:3 sdshdr16:5 sdshdr32:9 sdshdr64:17 ";
-    /** Greatest {@code QUICKLIST-PACKED-THRESHOLD}: a little less than 4 GB. */
+    /** The maximum {@code QUICKLIST-PACKED-THRESHOLD}, just under 4 GB. */
     private static final long MAX_PACKED_BYTES = (1L << 32) - (1 << 20);
 
     private static final Pattern LEADING_INTEGER = Pattern.compile("\\s*([+-]?[0-9]{1,18})");
@@ -163,9 +163,7 @@ final class DebugCommands {
         throw CommandError.wrongSubcommand(args);
     }
 
-    /**
-     * What would change or show how Redis is built inside: it is read as Redis reads it, and nothing here is built so.
-     */
+    /** Handles subcommands for Redis internals that do not exist here. Arguments are validated as in Redis. */
     private static CallOutcome withoutEffect(EngineCall call) {
         Args args = call.args();
         int count = args.count();
@@ -238,8 +236,7 @@ final class DebugCommands {
     }
 
     /**
-     * As Redis reckons: in whole microseconds, and not at all where there are none, too many to count, or what is said
-     * is no number.
+     * Truncates to whole microseconds, as Redis does, then rounds up. Returns 0 for an invalid or out-of-range value.
      */
     private static long sleepMs(String seconds) {
         double micros;

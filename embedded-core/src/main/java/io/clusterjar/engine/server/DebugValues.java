@@ -23,21 +23,21 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code DEBUG}: what looks into keys and their values, and what makes some. */
+/** The handlers of the {@code DEBUG} subcommands that inspect or create keys. */
 final class DebugValues {
-    /** Type, version and checksum, which {@code DUMP} adds to a value. */
+    /** The type, version and checksum that {@code DUMP} adds to a value. */
     private static final int DUMP_FRAME_BYTES = 1 + 2 + 8;
 
     private static final int LRU_CLOCK_MASK = 0xFFFFFF;
 
-    /** Chains that are longer are counted as if they had this length. */
+    /** Longer chains are counted as this length. */
     private static final int LONGEST_CHAIN = 49;
 
     private static final String NOT_POSITIVE = "ERR value is out of range, must be positive";
 
     private DebugValues() {}
 
-    /** The subcommands that show how a value or a database is built; null when it is none of them. */
+    /** Runs a subcommand that shows the structure of a value or database. Returns null for any other subcommand. */
     static @Nullable CallOutcome look(EngineCall call) {
         Args args = call.args();
         boolean full = args.count() == 4 && args.is(3, "full");
@@ -73,7 +73,7 @@ final class DebugValues {
         return entry;
     }
 
-    /** As if the allocator gave just what was asked for, in eights. */
+    /** Implements {@code SDSLEN}, assuming exact allocations rounded up to 8 bytes. */
     private static CallOutcome lengths(EngineCall call) {
         KeyEntry entry = stored(call);
         if (!(entry.value() instanceof StringValue value) || value.encoding().equals("int")) {
@@ -86,13 +86,13 @@ final class DebugValues {
                         + length + ", val_sds_avail:0, val_zmalloc: " + allocated(length, 3));
     }
 
-    /** Its length and flags before it, a zero after it, in eights. */
+    /** Returns the size of an SDS string with header and terminator, rounded up to 8 bytes. */
     private static long allocated(int length, int leastHeader) {
         int header = length < 1 << 5 ? leastHeader : length < 1 << 8 ? 3 : length < 1 << 16 ? 5 : 9;
         return (length + header + 1L + 7) / 8 * 8;
     }
 
-    /** Redis prints the structure where nobody sees it who asks; there is none to print here. */
+    /** Returns Redis' reply. Redis also prints the structure to stdout, which a node does not. */
     private static CallOutcome printed(EngineCall call, String encoding, String name) {
         if (!entry(call).value().encoding().equals(encoding)) {
             throw new CommandError("ERR Not a " + encoding + " encoded object.");
@@ -109,7 +109,7 @@ final class DebugValues {
         StringBuilder text = new StringBuilder("[Dictionary HT]\n");
         describe(text, db.size() == 0 ? List.of() : List.of(db.chains()), full);
         text.append("[Expires HT]\n");
-        // Keys that expire stand in a row here, which is as good as a table without a chain.
+        // Volatile keys are stored in an array, which is reported as a table without collisions.
         describe(text, db.expiresCount() == 0 ? List.of() : List.of(new int[] {0, db.expiresCount()}), full);
         return call.reply().verbatim(text.toString());
     }
@@ -129,7 +129,7 @@ final class DebugValues {
         return call.reply().verbatim(text.toString());
     }
 
-    /** For each table how many chains have which length. */
+    /** Appends the statistics of each table, given as a histogram of chain lengths. */
     private static void describe(StringBuilder text, List<int[]> tables, boolean full) {
         if (tables.isEmpty()) {
             text.append("Hash table 0 stats (main hash table):\nNo stats available for empty dictionaries\n");
@@ -182,7 +182,7 @@ final class DebugValues {
         }
     }
 
-    /** Makes keys that do not exist yet, and tells no replica. */
+    /** Creates the keys that do not exist yet, without propagation. */
     static CallOutcome populate(EngineCall call) {
         Args args = call.args();
         long count = Words.integer(args, 2, 0, Long.MAX_VALUE, NOT_POSITIVE);

@@ -14,10 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code ACL LOG}: what users were not allowed lately. The same again within a minute is one entry. */
+/** The {@code ACL LOG}. Identical denials within a minute share one entry. */
 final class DenialLog {
     private static final int SHOWN = 10;
-    /** So many of the latest entries are looked at for the same denial. */
+    /** Number of recent entries that are searched for a duplicate. */
     private static final int COMPARED = 10;
 
     private static final long TOGETHER_MS = 60_000;
@@ -42,7 +42,7 @@ final class DenialLog {
     }
 
     private final Engine engine;
-    /** The latest is the last. */
+    /** Oldest first. */
     private final List<Entry> entries = new ArrayList<>();
 
     private long nextId;
@@ -89,7 +89,7 @@ final class DenialLog {
         }
     }
 
-    /** {@code ACL LOG [count | RESET]}. */
+    /** Implements {@code ACL LOG [count | RESET]}. */
     CallOutcome run(EngineCall call) {
         long most = SHOWN;
         if (call.args().count() > 2) {

@@ -10,7 +10,7 @@ import io.clusterjar.engine.connection.Tracking;
 import io.clusterjar.engine.pubsub.PubSub;
 import io.clusterjar.engine.pubsub.PubSubCommands;
 
-/** The commands of the engine itself, for one node: connections, publish/subscribe, server; and what they keep. */
+/** The connection, pub/sub and administrative commands of one node, and their state. */
 public final class EngineCommands {
     private final PubSub pubSub = new PubSub();
     private final Tracking tracking;
@@ -25,7 +25,7 @@ public final class EngineCommands {
     private final AofFlushSleep aofFlushSleep;
     private ServerHost host = new ServerHost() {};
 
-    /** Teaches {@code engine} its own commands; once for each engine. */
+    /** Registers the commands. Create one instance per engine. */
     public EngineCommands(Engine engine) {
         this.engine = engine;
         aofFlushSleep = new AofFlushSleep(engine, durationMs -> host.sleep(durationMs));
@@ -48,12 +48,11 @@ public final class EngineCommands {
         runId = engineInfo.runId();
     }
 
-    /** Says who does what only the node can do. */
     public void host(ServerHost host) {
         this.host = host;
     }
 
-    /** Has the users that the node begins with, and has heard of nothing yet: statistics and logs are new. */
+    /** Resets the users, statistics, logs and {@code DEBUG} settings to their state at start-up. */
     public void beginAnew() {
         engine.stats().reset();
         engine.commands().resetStats();
@@ -65,32 +64,29 @@ public final class EngineCommands {
         users.beginAnew();
     }
 
-    /** Who is subscribed to what. */
     public PubSub pubSub() {
         return pubSub;
     }
 
-    /** The users that the node begins with. */
     public ConfiguredUsers users() {
         return users;
     }
 
-    /** Client-side caching. */
     public Tracking tracking() {
         return tracking;
     }
 
-    /** The sections of {@code INFO}; rooms above replace them or add to them. */
+    /** Returns the {@code INFO} sections, which other packages can replace or extend. */
     public InfoSections info() {
         return info;
     }
 
-    /** The 40 hexadecimal digits that name this run of the node. */
+    /** Returns the {@code run_id}. */
     public String runId() {
         return runId;
     }
 
-    /** The library that a client says it is made with; empty when it does not say. */
+    /** Returns the client's library name, or an empty string. */
     public String libraryOf(Connection client) {
         return ClientLibrary.nameOf(client);
     }

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** The sections of {@code INFO} that the engine itself knows. */
+/** The {@code INFO} sections that the engine provides. */
 final class EngineInfo {
     private static final int RUN_ID_LENGTH = 40;
     private static final int LRU_CLOCK_MASK = 0xFFFFFF;
@@ -235,7 +235,7 @@ final class EngineInfo {
         return micros;
     }
 
-    /** What a node without replication says; the room for replication knows better. */
+    /** Writes the defaults of a node without replication. The replication package replaces this section. */
     private void replication(InfoText out) {
         out.add("role", "master")
                 .add("connected_slaves", 0)

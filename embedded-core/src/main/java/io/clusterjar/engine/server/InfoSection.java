@@ -1,8 +1,8 @@
 package io.clusterjar.engine.server;
 
-/** A section of {@code INFO}, or a part of one. */
+/** A section of {@code INFO}, or part of one. */
 @FunctionalInterface
 public interface InfoSection {
-    /** Writes its lines, without a title. */
+    /** Writes the lines, without a title. */
     void write(InfoText out);
 }

@@ -9,38 +9,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The sections of {@code INFO} of one node. Rooms above replace what they know better ({@link #set}) or add lines to it
- * ({@link #add}).
- */
+/** The {@code INFO} sections of one node. Other packages replace ({@link #set}) or extend ({@link #add}) them. */
 public final class InfoSections {
-    /** The sections in the order in which they are shown. */
+    /** The sections in output order. */
     public enum Name {
-        /** Version, uptime, ports. */
         SERVER("Server", true),
-        /** Who is connected. */
         CLIENTS("Clients", true),
-        /** How much memory. */
         MEMORY("Memory", true),
-        /** Snapshots and log. */
         PERSISTENCE("Persistence", true),
-        /** Counters. */
         STATS("Stats", true),
-        /** Role, offsets, replicas. */
         REPLICATION("Replication", true),
-        /** Processor time. */
         CPU("CPU", true),
-        /** Modules. */
         MODULES("Modules", true),
-        /** Calls of each command. */
         COMMANDSTATS("Commandstats", false),
-        /** Errors by code. */
         ERRORSTATS("Errorstats", true),
-        /** Distribution of latencies. */
         LATENCYSTATS("Latencystats", false),
-        /** Whether the node is part of a cluster. */
         CLUSTER("Cluster", true),
-        /** Keys of each database. */
         KEYSPACE("Keyspace", true);
 
         private final String title;
@@ -56,19 +40,21 @@ public final class InfoSections {
 
     InfoSections() {}
 
-    /** {@code section} takes the place of what was shown so far. */
+    /** Replaces the content of a section. */
     public void set(Name name, InfoSection section) {
         List<InfoSection> only = new ArrayList<>();
         only.add(section);
         parts.put(name, only);
     }
 
-    /** {@code section} is shown after what is shown so far. */
+    /** Appends to a section. */
     public void add(Name name, InfoSection section) {
         parts.computeIfAbsent(name, none -> new ArrayList<>()).add(section);
     }
 
-    /** What {@code asker} is told of {@code wanted}, names in any case; the default sections when there are none. */
+    /**
+     * Renders the named sections for a client, or the default sections if none is named. Names are case-insensitive.
+     */
     public String text(List<String> wanted, Connection asker) {
         Set<Name> chosen = EnumSet.noneOf(Name.class);
         if (wanted.isEmpty()) {

@@ -2,19 +2,18 @@ package io.clusterjar.engine.server;
 
 import io.clusterjar.engine.Connection;
 
-/** A section of {@code INFO} while it is written. */
+/** A builder for the reply to {@code INFO}. */
 public final class InfoText {
     private static final String[] UNITS = {"B", "K", "M", "G", "T"};
 
     private final StringBuilder text = new StringBuilder(1024);
     private final Connection asker;
 
-    /** What {@code asker} is to read. */
     public InfoText(Connection asker) {
         this.asker = asker;
     }
 
-    /** Who asks: addresses are to be those at which he finds the nodes. */
+    /** Returns the requesting client, for which addresses must be translated. */
     public Connection asker() {
         return asker;
     }
@@ -23,36 +22,34 @@ public final class InfoText {
         text.append(text.length() == 0 ? "" : "\r\n").append("# ").append(title).append("\r\n");
     }
 
-    /** A line {@code name:value}. */
     public InfoText add(String name, String value) {
         text.append(name).append(':').append(value).append("\r\n");
         return this;
     }
 
-    /** A line {@code name:value}. */
     public InfoText add(String name, long value) {
         text.append(name).append(':').append(value).append("\r\n");
         return this;
     }
 
-    /** A line {@code name:value} with two decimals. */
+    /** Adds a value with two decimals. */
     public InfoText add(String name, double value) {
         return add(name, decimal(value));
     }
 
-    /** Two lines: bytes, and the same for people as {@code name_human}. */
+    /** Adds a size and its {@code _human} variant. */
     public InfoText bytes(String name, long bytes) {
         return add(name, bytes).add(name + "_human", human(bytes));
     }
 
-    /** {@code value} with two decimals. */
+    /** Formats a value with two decimals. */
     public static String decimal(double value) {
         long hundredths = Math.round(Math.abs(value) * 100);
         long rest = hundredths % 100;
         return (value < 0 && hundredths > 0 ? "-" : "") + hundredths / 100 + (rest < 10 ? ".0" : ".") + rest;
     }
 
-    /** Bytes for people: {@code 1.50M}. */
+    /** Formats a size such as {@code 1.50M}. */
     public static String human(long bytes) {
         if (bytes < 1024) {
             return bytes + "B";

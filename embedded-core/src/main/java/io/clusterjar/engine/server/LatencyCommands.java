@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** {@code LATENCY}: what took long, and how long the calls of commands take. */
+/** The handlers of the {@code LATENCY} subcommands. */
 final class LatencyCommands {
     private LatencyCommands() {}
 
@@ -90,7 +90,7 @@ final class LatencyCommands {
         command.children().forEach(child -> addCalled(commands, child));
     }
 
-    /** How many calls took no longer than each bound, without the bounds that add none. */
+    /** Writes the cumulative histogram, omitting bounds that add no calls. */
     private static void distribution(Reply reply, Durations durations) {
         List<Long> pairs = new ArrayList<>();
         long before = 0;

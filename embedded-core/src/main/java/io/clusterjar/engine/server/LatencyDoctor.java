@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** {@code LATENCY DOCTOR}: what was slow and what could help, in the words of Redis, who thinks of a film here. */
+/** The report of {@code LATENCY DOCTOR}, with Redis' original texts. */
 final class LatencyDoctor {
     private static final String DISABLED =
             "I'm sorry, Dave, I can't do that. Latency monitoring is disabled in this Redis instance. You may use "
@@ -79,7 +79,7 @@ final class LatencyDoctor {
                 + event.maxMs() + "ms.";
     }
 
-    /** Each once, in Redis' order. */
+    /** Returns each applicable piece of advice once, in Redis' order. */
     private static Set<String> advices(LatencyMonitor monitor, ServerConfig config) {
         Set<String> advices = new LinkedHashSet<>();
         long slowerThanMicros = config.number(ConfigKey.SLOWLOG_LOG_SLOWER_THAN);

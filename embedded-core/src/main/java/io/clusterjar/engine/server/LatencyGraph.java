@@ -2,11 +2,11 @@ package io.clusterjar.engine.server;
 
 import java.util.List;
 
-/** Draws the samples of an event: a column for each, four rows high, and under it how long ago it was. */
+/** The chart of {@code LATENCY GRAPH}: one column per sample, four rows high, labelled with the sample's age. */
 final class LatencyGraph {
     private static final int COLUMNS = 80;
     private static final int ROWS = 4;
-    /** How full a character is: a row has three heights. */
+    /** The three fill levels within a row. */
     private static final String HEIGHTS = "_o#";
 
     private static final char FULL = '|';

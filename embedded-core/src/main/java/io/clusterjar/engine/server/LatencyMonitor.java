@@ -10,15 +10,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What took {@code latency-monitor-threshold} or longer: for each event its latest samples, one a second. */
+/** The latest samples of each event that reached {@code latency-monitor-threshold}, at most one per second. */
 final class LatencyMonitor {
-    /** Samples that are kept of an event. */
     private static final int SAMPLES = 160;
 
-    /** The greatest latency within a second. */
+    /** The maximum latency within one second. */
     record Sample(long timeSeconds, long latencyMs) {}
 
-    /** One kind of thing that takes time. */
     static final class Event {
         private final String name;
         private final ArrayList<Sample> samples = new ArrayList<>();
@@ -47,7 +45,7 @@ final class LatencyMonitor {
             return name;
         }
 
-        /** At least one, the oldest first. */
+        /** Returns the samples, oldest first. Never empty. */
         List<Sample> samples() {
             return Collections.unmodifiableList(samples);
         }
@@ -56,7 +54,7 @@ final class LatencyMonitor {
             return samples.get(samples.size() - 1);
         }
 
-        /** The greatest latency since the event was forgotten last. */
+        /** Returns the maximum since the event was last reset. */
         long maxMs() {
             return maxMs;
         }
@@ -69,12 +67,11 @@ final class LatencyMonitor {
         this.engine = engine;
     }
 
-    /** From which latency on samples are kept; 0 for never. */
+    /** Returns the threshold, or 0 if monitoring is disabled. */
     long thresholdMs() {
         return engine.config().number(ConfigKey.LATENCY_MONITOR_THRESHOLD);
     }
 
-    /** Keeps a sample if it took long enough. */
     void note(String event, long spentNs) {
         long latencyMs = spentNs / 1_000_000;
         if (thresholdMs() > 0 && latencyMs >= thresholdMs()) {
@@ -82,7 +79,7 @@ final class LatencyMonitor {
         }
     }
 
-    /** All events that have samples, by their names. */
+    /** Returns the events that have samples, sorted by name. */
     Collection<Event> events() {
         return Collections.unmodifiableCollection(events.values());
     }
@@ -92,12 +89,11 @@ final class LatencyMonitor {
         return events.get(name);
     }
 
-    /** Forgets an event; whether there was one. */
     boolean forget(String name) {
         return events.remove(name) != null;
     }
 
-    /** Forgets all events; how many there were. */
+    /** Removes all events and returns their number. */
     int forgetAll() {
         int count = events.size();
         events.clear();

@@ -14,11 +14,11 @@ import io.clusterjar.store.MemoryUsage;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** {@code MEMORY}. All sizes are estimates from what a server in C would take. */
+/** The handlers of the {@code MEMORY} subcommands. All sizes are estimates of what Redis would use. */
 final class MemoryCommands {
     private static final long DEFAULT_SAMPLES = 5;
 
-    /** Below this the doctor has nothing to look at. */
+    /** Below this size, {@code MEMORY DOCTOR} reports an empty instance. */
     private static final long DOCTOR_LEAST_BYTES = 5 * 1024 * 1024;
 
     private static final String NEARLY_EMPTY =
@@ -52,7 +52,7 @@ final class MemoryCommands {
                 throw CommandError.syntax();
             }
         }
-        KeyEntry entry = call.db().find(args.copy(2)); // also a key that has expired logically
+        KeyEntry entry = call.db().find(args.copy(2)); // includes logically expired keys
         if (entry == null) {
             return call.reply().nullBulk();
         }

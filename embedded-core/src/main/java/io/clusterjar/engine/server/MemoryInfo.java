@@ -4,7 +4,7 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.engine.Engine;
 import io.clusterjar.engine.UsedMemory;
 
-/** What a node uses, as {@code INFO} and {@code MEMORY} tell it, and the most that they have told. */
+/** The memory statistics of {@code INFO} and {@code MEMORY}, including the highest value reported so far. */
 final class MemoryInfo {
     private static final long TOTAL_BYTES = 16L << 30;
 
@@ -27,7 +27,7 @@ final class MemoryInfo {
         this.engine = engine;
     }
 
-    /** What is used now; the peak is the greatest of these answers. */
+    /** Measures the current use and updates the peak. */
     Use use() {
         UsedMemory used = engine.usedMemory();
         long clients = used.measureClients();

@@ -14,7 +14,7 @@ import io.clusterjar.engine.EngineCall;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands about the server. */
+/** The handlers of the administrative commands. */
 final class ServerCommands implements CommandGroup {
     private final EngineCommands all;
 
@@ -88,13 +88,13 @@ final class ServerCommands implements CommandGroup {
             throw new CommandError("ERR MONITOR isn't allowed for DENY BLOCKING client");
         }
         if (client.monitor() || client.kind() == Caller.Kind.REPLICA) {
-            return call.noReply(); // he looks on already
+            return call.noReply(); // already a monitor or a replica
         }
         client.monitor(true);
         return call.reply().ok();
     }
 
-    /** Without a picture: those that older versions drew are not drawn. */
+    /** Returns only the version line, without the artwork of older versions. */
     private static CallOutcome lolwut(Call call) {
         if (call.args().count() >= 3 && call.args().is(1, "version")) {
             Words.integer(call.args(), 2);

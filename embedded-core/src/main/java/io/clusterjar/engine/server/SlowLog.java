@@ -13,12 +13,11 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 
-/** The commands that took longer than {@code slowlog-log-slower-than}, the newest first. */
+/** The commands that reached {@code slowlog-log-slower-than}, newest first. */
 final class SlowLog {
     private static final int WORDS_LIMIT = 32;
     private static final int WORD_BYTES_LIMIT = 128;
 
-    /** One slow command. */
     record Entry(long id, long timeSeconds, long micros, List<byte[]> words, String client, String name) {}
 
     private final Engine engine;
@@ -30,7 +29,6 @@ final class SlowLog {
         engine.config().onChange(ConfigKey.SLOWLOG_MAX_LEN, this::trim);
     }
 
-    /** Notes a call that was slow. */
     void add(Connection client, Command command, Args args, long spentNs) {
         entries.addFirst(new Entry(
                 nextId++,
@@ -70,7 +68,6 @@ final class SlowLog {
         }
     }
 
-    /** The newest {@code count} entries. */
     List<Entry> newest(long count) {
         List<Entry> list = new ArrayList<>();
         for (Entry entry : entries) {
@@ -90,7 +87,7 @@ final class SlowLog {
         entries.clear();
     }
 
-    /** Counts from the beginning as well. */
+    /** Clears the log and restarts the entry IDs. */
     void beginAnew() {
         clear();
         nextId = 0;

@@ -7,7 +7,7 @@ import io.clusterjar.command.Reply;
 import io.clusterjar.command.Words;
 import java.util.List;
 
-/** {@code SLOWLOG}. */
+/** The handlers of the {@code SLOWLOG} subcommands. */
 final class SlowLogCommands {
     private static final long DEFAULT_COUNT = 10;
 

@@ -1,6 +1,9 @@
 /**
- * The commands about the server itself: parameters, statistics, the slow log, debugging. Rooms above
- * add their own sections to {@code INFO} and do what only they can through {@link ServerHost}.
+ * Administrative commands: {@code ACL}, {@code CONFIG}, {@code INFO}, {@code DEBUG}, {@code LATENCY}, {@code SLOWLOG}
+ * and {@code MEMORY}. {@link EngineCommands} registers them.
+ *
+ * <p>Must not depend on replication, cluster or node code. Those extend {@link InfoSections} and implement
+ * {@link ServerHost}.
  */
 @NullMarked
 package io.clusterjar.engine.server;
