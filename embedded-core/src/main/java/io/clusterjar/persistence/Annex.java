@@ -1,10 +1,10 @@
 package io.clusterjar.persistence;
 
 /**
- * Room beside a disk's files for values that the heap has none for.
+ * The off-heap value storage that belongs to a node's disk.
  *
- * @param opener opens it, for one life of the node after the other
- * @param heapBytes how much of the values may be on the heap: those that were used last
- * @param tailBytes by how much the log grows before there is another checkpoint
+ * @param opener opens the store for each incarnation of the node
+ * @param heapBytes the heap budget for the most recently used values
+ * @param tailBytes the AOF growth that triggers a new checkpoint
  */
 public record Annex(BlobStore.Opener opener, long heapBytes, long tailBytes) {}

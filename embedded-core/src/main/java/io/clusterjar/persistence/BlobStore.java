@@ -4,78 +4,72 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps pieces of bytes outside the heap, each under a number of its own: the port of a library that can do that. What
- * was put there outlives the node if the store was closed in order, or can be made sound again.
+ * Port for a library that stores byte arrays (blobs) outside the heap, each under a unique ID. The content survives a
+ * restart if the store was closed cleanly or can be recovered.
  *
- * <p>The node's own thread only.
+ * <p>Used by the node's thread only.
  */
 public interface BlobStore extends AutoCloseable {
-    /** No piece has this number. */
     long NONE = 0;
-    /** No piece is longer. */
     int MAX_BYTES = 32 * 1024;
 
     /**
-     * Keeps a piece of up to {@link #MAX_BYTES}.
+     * Stores a blob of up to {@link #MAX_BYTES}.
      *
-     * @return its number, greater than that of any piece before; {@link #NONE} when there is no room
+     * @return an ID greater than all earlier ones, or {@link #NONE} if the store is full
      */
     long put(byte[] bytes, int offset, int length);
 
-    /** The piece of that number, an array of its own; null when there is none. */
+    /** Returns a copy of a blob, or null if it does not exist. */
     byte @Nullable [] get(long number);
 
-    /** The greatest number that a piece was given. */
+    /** Returns an upper bound of the IDs assigned so far. Later IDs are greater. */
     long last();
 
-    /** Forgets a piece, if it is there. */
+    /** Removes a blob if it exists. */
     void remove(long number);
 
-    /** Forgets all pieces. Their numbers are not given again. */
+    /** Removes all blobs. Their IDs are not reused. */
     void clear();
 
-    /**
-     * Forgets all pieces but those of which {@code wanted} says yes, after a life that did not end in order.
-     *
-     * @return how many are left
-     */
+    /** Removes all blobs that {@code keep} rejects, and returns the number left. Used after a crash. */
     long retain(LongPredicate wanted);
 
-    /** How many pieces there are. */
     long count();
 
-    /** What it takes on the disk, in bytes. */
     long diskBytes();
 
-    /** Writes down what is to last, and lets go of it. Closing twice is fine. */
+    /** Flushes the store to disk and closes it. Idempotent. */
     @Override
     void close();
 
-    /** Opens a store where a node has its files. */
+    /** Opens the store of one node. */
     interface Opener extends AutoCloseable {
         /**
-         * Opens what is there, or an empty one.
+         * Opens the existing store, or an empty one. After a clean shutdown, either exception may be deferred until the
+         * first access.
          *
-         * @param inOrder whether it was closed in order; if not, it is made sound again first, which takes a while
-         * @throws CorruptBlobs when it cannot be trusted any more; a store that was closed in order may say so only when it
-         *     is asked for something
-         * @throws java.io.UncheckedIOException when its files cannot be used; the same
+         * @param inOrder false to run recovery first, which is slow
+         * @throws CorruptBlobs if the content cannot be trusted
+         * @throws java.io.UncheckedIOException if the files cannot be accessed
          */
         BlobStore open(boolean inOrder);
 
-        /** An empty one, whatever was there. */
+        /** Creates an empty store and discards any existing content. */
         BlobStore create();
 
-        /** Lets go of the store that was opened last as it is, if it was not closed: its node was killed. */
+        /**
+         * Releases the store that was opened last without a clean close, if it is still open because its node was
+         * killed.
+         */
         @Override
         void close();
     }
 
-    /** What a store holds cannot be trusted: what it held has to come from elsewhere. */
+    /** Thrown when the content of a store cannot be trusted and must be reloaded from another source. */
     final class CorruptBlobs extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        /** Says why. */
         public CorruptBlobs(String message, @Nullable Throwable cause) {
             super(message, cause);
         }

@@ -1,14 +1,14 @@
 package io.clusterjar.persistence;
 
-/** A library that can keep pieces of bytes, found by {@link java.util.ServiceLoader}. */
+/** Service interface for {@link BlobStore} implementations, loaded with {@link java.util.ServiceLoader}. */
 public interface BlobStoreProvider {
     /**
-     * What opens the store of one node. Nothing is opened yet, but whether it can be is known.
+     * Checks the prerequisites and returns the opener for one node's store. No file is opened yet.
      *
-     * @param directory where its files are, which nobody else uses; it need not be there
-     * @param entries how many values are expected
-     * @param averageBytes how long they are expected to be
-     * @throws IllegalStateException when the JVM is not as it must be; the message says what helps
+     * @param directory a directory for the exclusive use of the store; it need not exist
+     * @param entries the expected number of values
+     * @param averageBytes their expected average length
+     * @throws IllegalStateException if the JVM is not configured correctly; the message explains the fix
      */
     BlobStore.Opener opener(String directory, long entries, int averageBytes);
 }

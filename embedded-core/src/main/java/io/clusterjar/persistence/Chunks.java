@@ -6,12 +6,12 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes in memory, any number of them, in a chain of pieces: they are not copied to make room for more, and what all
- * readers have passed is let go once nobody holds the whole any more.
+ * An in-memory byte sequence of any length, stored as a linked list of chunks. Growth copies nothing. Once the buffer
+ * itself is unreachable, chunks that all readers have passed can be garbage-collected.
  */
 final class Chunks {
     private static final int MIN_PIECE_BYTES = 512;
-    /** Less than half a region of the smallest heaps, so that a piece lies among other objects. */
+    /** Less than half of the smallest G1 region, so that a chunk is never a humongous object. */
     private static final int MAX_PIECE_BYTES = 256 * 1024;
 
     private static final class Chunk {
@@ -29,12 +29,12 @@ final class Chunks {
     private Chunk last = first;
     private long lengthBytes;
 
-    /** None yet; they take what {@code memory} lets them keep. */
+    /** Creates an empty buffer that grows as far as {@code memory} allows. */
     Chunks(Memory memory) {
         this.memory = memory;
     }
 
-    /** A few bytes, in one piece that is as long as they are. */
+    /** Creates a buffer with a copy of a short array in a single chunk. */
     static Chunks of(byte[] bytes, Memory memory) {
         Chunks chunks = new Chunks(memory);
         chunks.last = new Chunk(bytes.clone());
@@ -49,9 +49,9 @@ final class Chunks {
     }
 
     /**
-     * Adds bytes at the end.
+     * Appends bytes.
      *
-     * @throws UncheckedIOException when there is no memory for them
+     * @throws UncheckedIOException if there is not enough memory
      */
     void write(byte[] bytes, int offset, int length) {
         int from = offset;
@@ -76,12 +76,11 @@ final class Chunks {
         }
     }
 
-    /** What is thrown where there is no memory, as by a full disk. */
+    /** Returns the exception that reports a full heap as a full disk. */
     static UncheckedIOException full() {
         return Disk.failure("No space left in memory: the JVM heap is full");
     }
 
-    /** Forgets all but the first {@code newLengthBytes}. */
     void truncate(long newLengthBytes) {
         if (newLengthBytes >= lengthBytes) {
             return;
@@ -98,7 +97,7 @@ final class Chunks {
         lengthBytes = newLengthBytes;
     }
 
-    /** Reads what is there now. */
+    /** Returns a reader of the current content. */
     Source open() {
         return new Reader(first, lengthBytes);
     }

@@ -3,7 +3,8 @@ package io.clusterjar.persistence;
 import io.clusterjar.base.Bytes;
 
 /**
- * The checksum of RDB files and {@code DUMP} payloads: CRC64 "Jones", reflected, starting from 0; eight bytes a step.
+ * The checksum of RDB files and {@code DUMP} payloads: CRC-64/Jones, reflected, with initial value 0, computed eight
+ * bytes at a time.
  */
 public final class Crc64 {
     private static final long REFLECTED_POLYNOMIAL = Long.reverse(0xad93d23594c935a9L);
@@ -11,7 +12,7 @@ public final class Crc64 {
 
     private Crc64() {}
 
-    /** The checksum of {@code crc}'s bytes followed by these. */
+    /** Returns {@code crc} updated with the given bytes. */
     public static long update(long crc, byte[] bytes, int offset, int length) {
         long sum = crc;
         int at = offset;

@@ -2,20 +2,20 @@ package io.clusterjar.persistence;
 
 import io.clusterjar.store.KeyEntry;
 
-/** Writes the data of a node, key by key, in one format or another. What it cannot write it throws as a disk does. */
+/** Writes a keyspace key by key in some file format. Failures are thrown as {@link java.io.UncheckedIOException}. */
 public interface DataWriter {
-    /** The keys that follow are of another database, which is named for the first time and has so many. */
+    /** Starts a database that has not appeared before, with its key and TTL counts. */
     void database(int index, long keys, long expires);
 
-    /** The keys that follow are of a database that was named before. */
+    /** Switches back to a database that has appeared before. */
     void select(int index);
 
-    /** A key with its time to live and its value. */
+    /** Writes a key with its TTL and value. */
     void entry(KeyEntry entry);
 
-    /** That was all: everything is on its way when this returns. */
+    /** Finishes the output and flushes it. */
     void end();
 
-    /** How many bytes were written. */
+    /** Returns the number of bytes written. */
     long lengthBytes();
 }

@@ -7,23 +7,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's directory: the disk port. Names are plain file names, with {@code /} for one level of sub-directory. A file
- * may have any length; what is long is read and written in pieces.
+ * The disk port: a node's working directory. Names are plain file names, with {@code /} for one level of subdirectory.
+ * Files may have any length, and large ones are streamed.
  *
- * <p>A failure throws {@link UncheckedIOException} whose message ends with the operating system's words.
+ * <p>A failure throws an {@link UncheckedIOException} whose message ends with the operating system's error text.
  */
 public interface Disk extends AutoCloseable {
-    /** The longest file that {@link #read} gives as one array. */
+    /** The maximum file length for {@link #read}. */
     int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 16;
 
     /**
-     * Opens a file for reading, or gives null when there is none. What is there now can be read to its end while more
-     * is written; not every operating system lets it be deleted or replaced meanwhile.
+     * Opens a file for reading, or returns null if it does not exist. The current content can be read while more is
+     * appended. Some operating systems cannot delete or replace an open file.
      */
     @Nullable
     Source open(String name);
 
-    /** The whole content of a small file, or null when there is none. */
+    /** Returns the content of a small file, or null if it does not exist. */
     default byte @Nullable [] read(String name) {
         try (Source source = open(name)) {
             if (source == null) {
@@ -41,37 +41,27 @@ public interface Disk extends AutoCloseable {
         }
     }
 
-    /**
-     * Replaces a small file as a whole: temporary file, fsync, rename. After a crash either the old or the new content
-     * is there.
-     */
+    /** Replaces a small file atomically: temporary file, fsync, rename. */
     default void replace(String name, byte[] content) {
         replace(name, content, true);
     }
 
-    /**
-     * Replaces a small file as a whole: temporary file, fsync if {@code sync}, rename. Without fsync the old content
-     * may come back after a loss of power.
-     */
+    /** Replaces a small file atomically. Without {@code sync}, a power loss may restore the old content. */
     void replace(String name, byte[] content, boolean sync);
 
-    /** Makes an empty file, in place of one of that name, and opens it for writing. */
+    /** Creates or truncates a file and opens it for writing. */
     Appender create(String name);
 
-    /** Opens a file for appending; it is created when missing. */
+    /** Opens a file for appending, and creates it if it is missing. */
     Appender append(String name);
 
-    /**
-     * Gives a file another name, in place of the file that has had it; a loss of power does not undo it. Only what was
-     * synced of the content is sure to last.
-     */
+    /** Renames a file durably, replacing the target. Only synced content is guaranteed to survive a power loss. */
     void rename(String from, String to);
 
     /**
-     * As {@link #rename}, but not yet to last.
+     * Like {@link #rename}, but defers the slow part.
      *
-     * @return what makes it last, and lets go of the file that had the name: it may take long, and any thread may run it,
-     *     once
+     * @return a task that makes the rename durable and frees the replaced file; run it once, on any thread
      */
     default Runnable renameNow(String from, String to) {
         rename(from, to);
@@ -79,23 +69,23 @@ public interface Disk extends AutoCloseable {
     }
 
     /**
-     * As {@link #rename}, but the node need not stand still until it lasts. The file has its name when this returns.
+     * Like {@link #rename}, but makes the rename durable in the background. The new name is visible on return.
      *
-     * @param whenDone is called on the node's thread, at once or later, with null or with why it does not last; not when
-     *     the node has ended
+     * @param whenDone receives null or the failure on the node's thread, immediately or later, unless the node has
+     *     stopped
      */
     default void renameLater(String from, String to, Consumer<@Nullable Throwable> whenDone) {
         rename(from, to);
         whenDone.accept(null);
     }
 
-    /** Removes a file; without effect when there is none. */
+    /** Deletes a file if it exists. */
     void delete(String name);
 
     /**
-     * As {@link #delete}, but not yet to last.
+     * Like {@link #delete}, but defers the slow part.
      *
-     * @return what makes it last, and gives back the file's room: it may take long, and any thread may run it, once
+     * @return a task that makes the deletion durable and frees the space; run it once, on any thread
      */
     default Runnable deleteNow(String name) {
         delete(name);
@@ -103,71 +93,69 @@ public interface Disk extends AutoCloseable {
     }
 
     /**
-     * As {@link #delete}, but the node need not stand still until it lasts, nor until the room of a long file is free. There
-     * is no file of that name when this returns.
+     * Like {@link #delete}, but makes the deletion durable and frees the space in the background. The name is gone on
+     * return.
      */
     default void deleteLater(String name) {
         delete(name);
     }
 
-    /** The names of all files, sorted. */
+    /** Returns the sorted names of all files. */
     List<String> list();
 
-    /** The directory as {@code CONFIG GET dir} shows it. */
+    /** Returns the directory as {@code CONFIG GET dir} reports it. */
     String path();
 
-    /** Room beside the files for values that the heap has none for; null where there is no such thing. */
+    /** Returns the off-heap value storage, or null if there is none. */
     default @Nullable Annex annex() {
         return null;
     }
 
-    /** Whether it is in memory: nothing that is done with it takes time of its own, and its power can be lost. */
+    /** Returns true for an in-memory disk, whose operations never block and which can simulate a power loss. */
     default boolean isInMemory() {
         return false;
     }
 
     /**
-     * Takes every file back to what was synced, as a loss of power may do.
+     * Simulates a power loss by reverting every file to its synced content.
      *
-     * @throws IllegalStateException when it is not {@link #isInMemory in memory}
+     * @throws IllegalStateException if the disk is not {@link #isInMemory in memory}
      */
     default void losePower() {
         throw new IllegalStateException(
                 "Cannot simulate a power loss in the real directory " + path() + "; use in-memory storage");
     }
 
-    /** Gives the directory back. Closing twice is fine. */
+    /** Releases the directory. Idempotent. */
     @Override
     default void close() {
-        // nothing is held open
+        // no resources to release
     }
 
-    /** A failure of that message. */
     static UncheckedIOException failure(String message) {
         return new UncheckedIOException(message, new IOException(message));
     }
 
-    /** The operating system's words for a failure. */
+    /** Extracts the operating system's error text from a failure. */
     static String reason(UncheckedIOException failure) {
         String message = String.valueOf(failure.getMessage());
         int colon = message.lastIndexOf(": ");
         return colon < 0 ? message : message.substring(colon + 2);
     }
 
-    /** A file open for writing at its end. */
+    /** A file that is open for appending. */
     interface Appender extends AutoCloseable {
-        /** Adds bytes at the end; the array may be used again. */
+        /** Appends bytes. The caller may reuse the array. */
         void write(byte[] bytes, int offset, int length);
 
-        /** Makes what was written survive a loss of power. */
+        /** Makes the written bytes durable (fsync). */
         void sync();
 
         /**
-         * {@link #sync}, but the node need not stand still for it: it is done away from its thread where that is
-         * possible, and more may be written meanwhile.
+         * Like {@link #sync}, but runs in the background where possible. Writing may continue meanwhile.
          *
-         * @param whenDone is called on the node's thread, at once or later, with null or with why it failed; not when
-         *     the node has ended
+         * @param whenDone receives null or the failure on the node's thread, immediately or later, unless the node has
+         *     stopped
          */
         default void syncLater(Consumer<@Nullable Throwable> whenDone) {
             UncheckedIOException failure = null;
@@ -179,13 +167,11 @@ public interface Disk extends AutoCloseable {
             whenDone.accept(failure);
         }
 
-        /** Length in bytes. */
         long lengthBytes();
 
-        /** Cuts the file to {@code lengthBytes}. */
         void truncate(long lengthBytes);
 
-        /** Closes the file. Closing twice is fine. */
+        /** Closes the file. Idempotent. */
         @Override
         void close();
     }

@@ -8,25 +8,24 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code DUMP} gives and {@code RESTORE} takes: type and value as in an RDB, the RDB version (2 bytes, LE), and
- * CRC64 of all before it (8 bytes, LE).
+ * The payload format of {@code DUMP} and {@code RESTORE}: the type and value as in an RDB, the RDB version (2 bytes,
+ * LE), and a CRC64 of all preceding bytes (8 bytes, LE).
  */
 public final class DumpPayload {
-    /** The version and the checksum at its end. */
+    /** The version and the checksum. */
     static final int FOOTER_BYTES = 10;
 
     private DumpPayload() {}
 
-    /** The payload of {@code value}, its long strings compressed. */
+    /** Encodes a value with compression and no memory limit. */
     public static byte[] encode(Value value) {
         return encode(value, true, bytes -> true);
     }
 
     /**
-     * The payload of {@code value}, for which memory is taken only if {@code room} says that there is some.
+     * Encodes a value. Each large allocation needs the approval of {@code canAllocate}.
      *
-     * @param compress whether long strings are compressed
-     * @throws java.io.UncheckedIOException when there is none
+     * @throws java.io.UncheckedIOException if there is not enough memory
      */
     public static byte[] encode(Value value, boolean compress, LongPredicate room) {
         RdbOut out = new RdbOut(null, compress, room);
@@ -35,7 +34,7 @@ public final class DumpPayload {
         return end(out);
     }
 
-    /** Ends a payload: the version, and the checksum of everything. */
+    /** Appends the footer and returns the payload. */
     static byte[] end(RdbOut out) {
         end(out, RdbFormat.VERSION);
         return out.toBytes();
@@ -46,7 +45,7 @@ public final class DumpPayload {
         out.longLe(out.crc());
     }
 
-    /** Whether version and checksum are right, which is asked before anything else. */
+    /** Returns true if the version is supported and the checksum matches. Must be checked before decoding. */
     public static boolean verify(byte[] payload) {
         if (payload.length < FOOTER_BYTES) {
             return false;
@@ -58,18 +57,17 @@ public final class DumpPayload {
         return Bytes.longLe(payload, footer + 2) == Crc64.update(0, payload, 0, footer + 2);
     }
 
-    /** {@link #decode(byte[], EncodingLimits, LongConsumer)} where there is memory enough. */
+    /** Decodes a verified payload without a memory limit. */
     public static @Nullable Value decode(byte[] payload, EncodingLimits limits) {
         return decode(payload, limits, bytes -> {});
     }
 
     /**
-     * The value of a payload that was verified.
+     * Decodes a verified payload.
      *
-     * @param claim hears how many bytes a part of it needs before memory is taken for them; what it throws when there
-     *     is none, this throws
-     * @return null when it is an empty collection, which no key can hold
-     * @throws CorruptRdb when it is no value that this node knows
+     * @param claim receives the size of each allocation in advance, and may throw to abort decoding
+     * @return the value, or null for an empty collection, which cannot be stored
+     * @throws CorruptRdb if the value is malformed or unsupported
      */
     public static @Nullable Value decode(byte[] payload, EncodingLimits limits, LongConsumer claim) {
         RdbIn in = new RdbIn(payload, payload.length - FOOTER_BYTES, claim);

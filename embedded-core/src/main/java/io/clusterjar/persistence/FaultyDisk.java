@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk as the process of a node has it: it fails where it is told to, in front of one that does not, and what the
- * process held open is closed with it. Healthy it costs a field read. One thread at a time, or at a safepoint.
+ * A disk decorator that injects faults, and closes a node's open files when its process ends. Without faults it costs
+ * one field read. Used by one thread at a time, or at a safepoint.
  */
 public final class FaultyDisk implements Disk {
     private final Disk disk;
-    /** What the living process has open. */
+    /** The files that the running process has open. */
     private final Set<AutoCloseable> open = new LinkedHashSet<>();
 
     private boolean failsFsync;
@@ -23,17 +23,17 @@ public final class FaultyDisk implements Disk {
     private long syncMs;
     private Owner owner = new Owner() {};
 
-    /** What the process of a node does when its disk is slow. */
+    /** The node process that uses the disk and experiences its latency. */
     public interface Owner {
-        /** It stands still for {@code durationMs}, waiting for its disk. */
+        /** Blocks the node for {@code durationMs}. */
         default void waits(long durationMs) {}
 
         /**
-         * Does what takes a while away from the node's thread.
+         * Runs slow work off the node's thread.
          *
-         * @param atLeastMs how long it takes at least, by the node's clock
-         * @param work what is to be done there, or null when only the time is to pass
-         * @param whenDone is called on the node's thread with what {@code work} threw, or null
+         * @param atLeastMs the minimum duration on the node's clock
+         * @param work the work, or null to wait only
+         * @param whenDone receives null or the failure of {@code work}, on the node's thread
          */
         default void aside(long atLeastMs, @Nullable Runnable work, Consumer<@Nullable Throwable> whenDone) {
             if (work != null) {
@@ -43,17 +43,16 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    /** A healthy disk in front of {@code disk}. */
     public FaultyDisk(Disk disk) {
         this.disk = disk;
     }
 
-    /** A process begins to use it. */
+    /** Attaches a node process. */
     public void serve(Owner newOwner) {
         owner = newOwner;
     }
 
-    /** The process has ended, in whatever way: its kernel closes what it had open. */
+    /** Detaches the process after any kind of exit and closes its open files, as the kernel would. */
     public void letGo() {
         for (AutoCloseable file : new ArrayList<>(open)) {
             try {
@@ -70,17 +69,17 @@ public final class FaultyDisk implements Disk {
         owner = new Owner() {};
     }
 
-    /** Whether every fsync fails, and every replacing of a file that needs one. */
+    /** Makes every fsync fail, including that of a file replacement. */
     public void failsFsync(boolean fails) {
         failsFsync = fails;
     }
 
-    /** Whether nothing more can be written. */
+    /** Makes every write fail with {@code ENOSPC}. */
     public void full(boolean isFull) {
         full = isFull;
     }
 
-    /** How long an fsync takes; 0 for no time. */
+    /** Sets the latency of an fsync, or 0 for none. */
     public void syncMs(long durationMs) {
         syncMs = durationMs;
     }
@@ -161,7 +160,7 @@ public final class FaultyDisk implements Disk {
         if (isInMemory()) {
             rest.run();
         } else {
-            owner.aside(0, rest, failure -> {}); // should it be there again after a loss of power, it is deleted again
+            owner.aside(0, rest, failure -> {}); // if a power loss restores the file, it is deleted again
         }
     }
 
@@ -196,7 +195,7 @@ public final class FaultyDisk implements Disk {
         disk.close();
     }
 
-    /** A failure that a fault of the disk made. */
+    /** A failure caused by an injected disk fault. */
     public static final class DiskFailure extends UncheckedIOException {
         private static final long serialVersionUID = 1L;
 

@@ -6,18 +6,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * What {@code FUNCTION DUMP} gives and {@code FUNCTION RESTORE} takes: libraries as in an RDB, and the end of a
- * {@link DumpPayload}, by which it is verified as well.
+ * The payload format of {@code FUNCTION DUMP} and {@code FUNCTION RESTORE}: libraries as in an RDB, followed by the
+ * footer of a {@link DumpPayload}.
  */
 public final class FunctionsPayload {
     private FunctionsPayload() {}
 
-    /**
-     * The payload of libraries.
-     *
-     * @param compress whether long sources are compressed
-     * @param room says whether there is memory to compress a long source
-     */
+    /** Encodes library sources. Each large allocation needs the approval of {@code canAllocate}. */
     public static byte[] encode(Collection<byte[]> sources, boolean compress, LongPredicate room) {
         RdbOut out = new RdbOut(null, compress, room);
         for (byte[] source : sources) {
@@ -28,13 +23,13 @@ public final class FunctionsPayload {
     }
 
     /**
-     * Gives {@code taker} the sources in a payload that was verified, one by one.
+     * Passes each source of a verified payload to {@code consumer}.
      *
      * @param claim as in {@link DumpPayload#decode}
-     * @throws IllegalArgumentException in Redis' words, when it holds anything else
+     * @throws IllegalArgumentException with Redis' error message if the payload contains anything else
      */
     public static void decode(byte[] payload, LongConsumer claim, Consumer<byte[]> taker) {
-        RdbIn in = new RdbIn(payload, payload.length, claim); // a source that is too long reaches into the end
+        RdbIn in = new RdbIn(payload, payload.length, claim); // an overlong source may extend into the footer
         while (in.offset() < payload.length - DumpPayload.FOOTER_BYTES) {
             switch (in.raw()) {
                 case RdbFormat.OPCODE_FUNCTION2 -> taker.accept(source(in));

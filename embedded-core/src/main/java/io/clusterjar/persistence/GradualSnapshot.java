@@ -12,18 +12,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All data of a node as they are when it begins, as an RDB or in another format, written in pieces while they change:
- * see {@link Picture}. One value is written at once, however large it is. The node's own thread only.
+ * Writes a {@link Picture} incrementally, as an RDB or in another format, while commands continue. Each value is
+ * written in one step, however large it is. Used by the node's thread only.
  */
 public final class GradualSnapshot {
-    /** Parts of the key space in which nothing was left to write count as so many bytes, for looking takes time too. */
+    /** The cost in bytes charged per scan step, because scanning takes time even if nothing is written. */
     private static final int LOOK_BYTES = 64;
 
     private static final int NO_DATABASE = -1;
 
     private final DataWriter writer;
     private final Picture picture;
-    /** How many keys each database had, and how many of these expired; null once the file says it. */
+    /** The initial key and TTL counts of each database; null once they are written. */
     private final int[] @Nullable [] sizes;
 
     private int selected = NO_DATABASE;
@@ -31,10 +31,11 @@ public final class GradualSnapshot {
     private boolean over;
 
     /**
-     * Begins; parameters as of {@link Snapshot#write}. There must be no other picture of {@code keyspace} in progress.
+     * Starts an RDB, with parameters as for {@link Snapshot#write}. No other snapshot of {@code keyspace} may be in
+     * progress.
      *
      * @param for70 as in {@link RdbWriter#for70}
-     * @throws UncheckedIOException when {@code sink} takes nothing
+     * @throws UncheckedIOException if the sink fails
      */
     public GradualSnapshot(
             Keyspace keyspace,
@@ -53,7 +54,7 @@ public final class GradualSnapshot {
         return writer;
     }
 
-    /** Begins to tell {@code writer}, which has written already what comes before the keys. */
+    /** Starts a snapshot for a writer that has already written its header. */
     public GradualSnapshot(Keyspace keyspace, DataWriter writer) {
         this.writer = writer;
         sizes = new int[keyspace.count()][];
@@ -63,7 +64,7 @@ public final class GradualSnapshot {
         picture = keyspace.picture(this::see);
     }
 
-    /** Called in the midst of commands, which are not to fail because this does. */
+    /** Records failures instead of throwing them, because it may run in the middle of a command. */
     private void see(int database, KeyEntry entry) {
         if (failure != null) {
             return;
@@ -92,11 +93,11 @@ public final class GradualSnapshot {
     }
 
     /**
-     * Writes on, some {@code bytes} of it, or less if {@code timeIsOver}: what is long and compresses well, or is not in
-     * memory, takes longer than its bytes tell.
+     * Writes about {@code bytes} more, or less if {@code timeUp} returns true. Highly compressible and off-heap values
+     * take longer than their output size suggests.
      *
-     * @return whether all is written now
-     * @throws UncheckedIOException when the sink has not taken everything since the last call; then it is over
+     * @return true if the snapshot is complete
+     * @throws UncheckedIOException if the sink has failed since the last call, which ends the snapshot
      */
     public boolean write(int bytes, BooleanSupplier timeIsOver) {
         long until = writer.lengthBytes() + bytes;
@@ -118,17 +119,16 @@ public final class GradualSnapshot {
         return over;
     }
 
-    /** Gives it up. Without effect when it is over. */
+    /** Aborts the snapshot. Has no effect if it has ended. */
     public void cancel() {
         picture.end();
     }
 
-    /** How many keys it will have. */
+    /** Returns the total number of keys. */
     public long keys() {
         return picture.keys();
     }
 
-    /** How many of them are written. */
     public long keysWritten() {
         return picture.seen();
     }

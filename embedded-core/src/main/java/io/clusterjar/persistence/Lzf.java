@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The compression of RDB strings: liblzf as Redis builds it, choosing the same matches, so that payloads come out byte
- * for byte the same. One thread at a time.
+ * LZF compression for RDB strings. It chooses the same matches as Redis' build of liblzf, so payloads are identical.
+ * Not thread-safe.
  */
 final class Lzf {
     private static final int HASH_LOG = 16;
@@ -14,15 +14,15 @@ final class Lzf {
     private static final int MAX_OFFSET = 1 << 13;
     private static final int MAX_MATCH = (1 << 8) + (1 << 3);
     private static final int UNROLLED = 16;
-    /** One byte of compressed data stands for no more than so many of the original. */
+    /** Upper bound on the expansion ratio of valid compressed data. */
     private static final int MAX_RATIO = 100;
 
-    /** Who compresses less than that in all gets no table of all hashes: to clear it would take longer. */
+    /** Up to this much total input, the full hash table is not allocated, because clearing it would dominate. */
     private static final int FEW_BYTES = 4 * 1024;
 
-    /** Where each hash was seen last, plus base; null as long as there are few bytes. */
+    /** The last position of each hash, plus {@link #base}. Null while the total input is small. */
     private int @Nullable [] places;
-    /** The same of one short string: pairs of a slot, counted from 1, and its place, found by probing. */
+    /** The substitute for one short string: an open-addressing table of (slot + 1, position) pairs. */
     private int[] few = {};
 
     private int base = 1;
@@ -30,8 +30,7 @@ final class Lzf {
     /**
      * Compresses into {@code out}.
      *
-     * @param limit the most bytes to write
-     * @return how many bytes were written; 0 when they would be more than {@code limit}
+     * @return the compressed length, or 0 if it would exceed {@code limit}
      */
     int compress(byte[] in, int offset, int length, byte[] out, int limit) {
         if (length < 3 || limit == 0) {
@@ -45,7 +44,7 @@ final class Lzf {
             Arrays.fill(places, 0);
             base = 1;
         }
-        int zero = base - offset; // place of the input's index i is zero + i
+        int zero = base - offset; // input index i is stored as zero + i
         base += length;
         int end = offset + length;
         int ip = offset;
@@ -118,7 +117,7 @@ final class Lzf {
         return op;
     }
 
-    /** Notes where a hash was seen; where it was seen before, or 0. */
+    /** Records the position of a hash and returns its previous position, or 0. */
     private int put(int slot, int place) {
         int[] all = places;
         if (all != null) {
@@ -137,7 +136,7 @@ final class Lzf {
         return before;
     }
 
-    /** How many bytes at {@code ref} and {@code ip} are the same, reckoned as liblzf does, three at least. */
+    /** Returns the length of the match between {@code ref} and {@code ip} as liblzf computes it, at least 3. */
     private static int matched(byte[] in, int ref, int ip, int end) {
         int length = 2;
         int most = Math.min(end - ip - length, MAX_MATCH);
@@ -167,14 +166,12 @@ final class Lzf {
         return (hash >>> (3 * 8 - HASH_LOG)) - hash * 5 & HASH_SIZE - 1;
     }
 
-    /**
-     * Whether {@code compressedBytes} can stand for {@code plainBytes} at all; asked before memory is taken for them.
-     */
+    /** Returns true if the compression ratio is possible. Checked before the output is allocated. */
     static boolean plausible(long compressedBytes, long plainBytes) {
         return plainBytes <= compressedBytes * MAX_RATIO;
     }
 
-    /** Fills {@code out} from compressed bytes; whether they were exactly that. */
+    /** Decompresses into {@code out}. Returns true if the input is valid and fills it exactly. */
     static boolean decompress(byte[] in, int offset, int length, byte[] out) {
         int ip = offset;
         int end = offset + length;

@@ -8,24 +8,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's directory in memory. It outlives the node: a restarted node that is given the same disk finds its files.
+ * An in-memory directory. It outlives its node, so a restarted node finds its files.
  *
- * <p>What was written and not yet synced is lost by {@link #losePower}, and by nothing else: a process that is killed
- * leaves its writes with the operating system. When the heap is full, so is the disk. One thread at a time.
+ * <p>Only {@link #losePower} discards unsynced writes, because the writes of a killed process stay in the page cache.
+ * The disk is full when the heap is. Not thread-safe.
  */
 public final class MemoryDisk implements Disk {
     private final String path;
     private final Memory memory;
     private final Map<String, Content> files = new TreeMap<>();
-    /** What lasts of files that were replaced without fsync; null where there was none. */
+    /** The durable content of files that were replaced without fsync; null if the file did not exist. */
     private final Map<String, @Nullable Content> before = new TreeMap<>();
 
-    /** An empty directory that calls itself {@code path}, with memory enough. */
+    /** Creates an empty directory without a memory limit. */
     public MemoryDisk(String path) {
         this(path, Memory.PLENTY);
     }
 
-    /** An empty directory that calls itself {@code path}, and is full when {@code memory} lets it keep no more. */
+    /** Creates an empty directory whose capacity is limited by {@code memory}. */
     public MemoryDisk(String path, Memory memory) {
         this.path = path;
         this.memory = memory;
@@ -138,7 +138,7 @@ public final class MemoryDisk implements Disk {
 
         @Override
         public void close() {
-            // nothing is held open
+            // no resources to release
         }
     }
 }

@@ -6,14 +6,15 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Puts what is longer than one piece of a {@link BlobStore} into several, and reads it again.
+ * Splits data of any length into the blobs (chunks) of a {@link BlobStore} and reassembles it. Data that needs more
+ * than one chunk is reached through an index blob:
  *
  * <pre>
- *   an index:   | length of all that it names, 8 bytes | level, 1 byte | numbers of pieces, 8 bytes each |
+ *   index:   | total data length, 8 bytes | level, 1 byte | chunk IDs, 8 bytes each |
  * </pre>
  *
- * <p>At level 0 the pieces are the bytes themselves. Numbers that do not fit one index are bytes in pieces as well, which
- * the index names: that is level 1.
+ * <p>At level 0 the chunks contain the data. If the IDs do not fit one index, they are stored in chunks themselves, and
+ * the level increases by one.
  */
 final class Pieces implements RdbSink {
     private static final int INDEX = 1;
@@ -31,12 +32,11 @@ final class Pieces implements RdbSink {
         this.blobs = blobs;
     }
 
-    /** Whether the first piece holds everything, rather than an index. */
+    /** Returns true if the handle refers to a single chunk rather than an index. */
     static boolean isWhole(long ticket) {
         return (ticket & INDEX) == 0;
     }
 
-    // ---- writing
 
     void begin() {
         numbers.clear();
@@ -77,7 +77,10 @@ final class Pieces implements RdbSink {
         }
     }
 
-    /** The ticket for all that was written; {@link BlobStore#NONE}, and nothing is kept, when there was no room. */
+    /**
+     * Finishes writing and returns the handle. If the store is full, removes the chunks and returns
+     * {@link BlobStore#NONE}.
+     */
     long end() {
         flush();
         boolean whole = numbers.size() == 1;
@@ -119,9 +122,8 @@ final class Pieces implements RdbSink {
         }
     }
 
-    // ---- reading
 
-    /** The first piece of what has that ticket. */
+    /** Returns the blob that a handle refers to: the only chunk or the index. */
     byte[] first(long ticket) {
         return get(ticket >>> 1);
     }
@@ -134,7 +136,7 @@ final class Pieces implements RdbSink {
         return found;
     }
 
-    /** The bytes that an index leads to. */
+    /** Returns a reader of the data behind an index. */
     Source open(byte[] index) {
         LongArrayList named = named(index, part -> {});
         return new Source() {
@@ -164,12 +166,12 @@ final class Pieces implements RdbSink {
 
             @Override
             public void close() {
-                // nothing is held open
+                // no resources to release
             }
         };
     }
 
-    /** All bytes of what has that ticket. */
+    /** Returns all data of a handle. */
     byte[] all(long ticket) {
         byte[] first = first(ticket);
         if (isWhole(ticket)) {
@@ -184,7 +186,7 @@ final class Pieces implements RdbSink {
         }
     }
 
-    /** The pieces that hold bytes of their own; {@code between} hears of those that only lead there. */
+    /** Returns the IDs of the data chunks, and passes those of intermediate chunks to {@code onIntermediate}. */
     private LongArrayList named(byte[] index, LongConsumer between) {
         LongArrayList named = new LongArrayList();
         read(index, INDEX_HEAD_BYTES, named);
@@ -205,7 +207,7 @@ final class Pieces implements RdbSink {
         }
     }
 
-    /** Tells the numbers of all pieces that a ticket leads to. */
+    /** Visits the IDs of all blobs of a handle. */
     void forEach(long ticket, LongConsumer visitor) {
         long first = ticket >>> 1;
         if (!isWhole(ticket)) {
@@ -214,7 +216,7 @@ final class Pieces implements RdbSink {
         visitor.accept(first);
     }
 
-    /** Forgets what has that ticket. */
+    /** Removes all blobs of a handle. */
     void remove(long ticket) {
         if (isWhole(ticket)) {
             blobs.remove(ticket >>> 1);

@@ -1,14 +1,14 @@
 package io.clusterjar.persistence;
 
-/** The numbers of the RDB format, version 11 and what is known of 12, under the names that Redis gives them. */
+/** The constants of RDB version 11 and the known parts of version 12, under Redis' names. */
 final class RdbFormat {
     /** The version that is written. */
     static final int VERSION = 11;
-    /** What Redis 7.0 and Valkey 7 read, and write. */
+    /** The version of Redis 7.0 and Valkey 7. */
     static final int VERSION_OF_7_0 = 10;
-    /** What Redis 7.4 and 8.0 write. It is read as far as it holds what this node knows. */
+    /** The version of Redis 7.4 and 8.0. It is readable unless the file uses unsupported features. */
     static final int NEWEST_VERSION = 12;
-    /** What a file begins with, before its version. */
+    /** The start of a file, before the two-digit version. */
     static final String MAGIC = "REDIS00";
 
     static final int HEADER_BYTES = 9;

@@ -8,13 +8,13 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * The primitives of RDB, read from a {@link Source} in pieces. Memory is taken for bytes that are there, never for
- * bytes that are only announced, and claimed before it is taken. Reckons the checksum of all that was read. What can
- * never be right, and whatever reaches beyond the end, throws {@link CorruptRdb}.
+ * Reads RDB primitives from a {@link Source} and computes their checksum. A declared length is checked against the
+ * remaining input and claimed before memory is allocated for it. Malformed or truncated input throws
+ * {@link CorruptRdb}.
  */
 final class RdbIn {
     private static final int BUFFER_BYTES = 64 * 1024;
-    /** More than any number has. */
+    /** Longer than any encoded number. */
     private static final int MIN_BUFFER_BYTES = 16;
 
     private static final int MAX_STRING_BYTES = Integer.MAX_VALUE - 16;
@@ -32,9 +32,9 @@ final class RdbIn {
     private long crc;
 
     /**
-     * Reads {@code source} from where it stands, which is its beginning.
+     * Reads a source, which must be at its start.
      *
-     * @param claim hears of bytes before memory is taken for them, and throws when there is none
+     * @param claim receives the size of each allocation in advance, and throws if there is not enough memory
      */
     RdbIn(Source source, LongConsumer claim) {
         this.source = source;
@@ -43,7 +43,7 @@ final class RdbIn {
         this.buffer = new byte[(int) Math.min(BUFFER_BYTES, Math.max(MIN_BUFFER_BYTES, lengthBytes))];
     }
 
-    /** Reads the first {@code lengthBytes} of an array, where they are. */
+    /** Reads the first {@code lengthBytes} of an array without copying it. */
     RdbIn(byte[] bytes, int lengthBytes, LongConsumer claim) {
         this.source = NOTHING;
         this.claim = claim;
@@ -52,17 +52,17 @@ final class RdbIn {
         this.end = lengthBytes;
     }
 
-    /** Offset in the source of the next byte. */
+    /** Returns the source offset of the next byte. */
     long offset() {
         return base + at;
     }
 
-    /** What was taken from the source beyond the next byte. */
+    /** Returns the bytes that are buffered but not yet consumed. */
     byte[] ahead() {
         return Arrays.copyOfRange(buffer, at, end);
     }
 
-    /** The checksum of everything so far. */
+    /** Returns the checksum of all bytes consumed so far. */
     long crc() {
         crc = Crc64.update(crc, buffer, summed, at - summed);
         summed = at;
@@ -73,20 +73,20 @@ final class RdbIn {
         return new CorruptRdb(what, offset());
     }
 
-    /** {@code count} things of {@code bytes} at least, or as many as the rest has room for. */
+    /** Limits a declared count to the number of items of at least {@code bytes} that fit the remaining input. */
     long plausible(long count, int bytes) {
         long most = (lengthBytes - offset()) / bytes;
         return count < 0 ? most : Math.min(count, most);
     }
 
-    /** Makes sure that {@code count} bytes can be read, which need not be in the buffer. */
+    /** Throws unless the input has {@code count} more bytes. */
     private void check(long count) {
         if (count > lengthBytes - offset()) {
             throw new CorruptRdb("unexpected end of RDB", lengthBytes);
         }
     }
 
-    /** Has {@code count} bytes in the buffer, which is longer than that. */
+    /** Ensures that {@code count} bytes are buffered. They must fit the buffer. */
     private void need(int count) {
         if (count <= end - at) {
             return;
@@ -100,14 +100,14 @@ final class RdbIn {
         summed = 0;
         while (end < count) {
             int more = readSome(buffer, end, (int) Math.min(buffer.length - end, lengthBytes - base - end));
-            claim.accept(more); // for what will be made of them
+            claim.accept(more); // for the values that will be built from them
             end += more;
         }
     }
 
     private int readSome(byte[] into, int offset, int length) {
         int count = source.read(into, offset, length);
-        if (count <= 0) { // shorter than it said
+        if (count <= 0) { // the source is shorter than its declared length
             throw new CorruptRdb("unexpected end of RDB", base + end);
         }
         return count;
@@ -164,7 +164,7 @@ final class RdbIn {
         return Double.longBitsToDouble(longLe());
     }
 
-    /** A double as text, after its length in one byte, of which three values mean what no digits show. */
+    /** Reads a double in text form. The length bytes 253 to 255 encode NaN and the infinities. */
     double doubleText() {
         int length = raw();
         switch (length) {
@@ -184,7 +184,7 @@ final class RdbIn {
         }
     }
 
-    /** A length; unsigned 64 bits. */
+    /** Reads an unsigned 64-bit length. */
     long length() {
         long before = offset();
         int first = raw();
@@ -194,7 +194,7 @@ final class RdbIn {
         return length(first);
     }
 
-    /** A length that counts things of one byte at least, so that it can be kept as int. */
+    /** Reads a length that must fit an int. */
     int count() {
         long before = offset();
         long value = length();
@@ -225,7 +225,7 @@ final class RdbIn {
         }
     }
 
-    /** A string in any encoding. */
+    /** Reads a string in any encoding. */
     byte[] string() {
         long before = offset();
         int first = raw();

@@ -5,15 +5,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an RDB says about its origin, in its auxiliary fields.
+ * The auxiliary fields of an RDB that describe its origin.
  *
- * @param redisVersion as in {@code INFO}
- * @param createdMs wall time of its making, milliseconds
- * @param usedMemoryBytes memory in use then
- * @param replicationDb the database selected in the replication stream, -1 when none is; meant only with an id
- * @param replicationId the id of the history whose offset follows; null when there is no such thing
- * @param replicationOffsetBytes what of the history is in the RDB
- * @param aofBase whether it is the base of an append only file
+ * @param createdMs the creation time in Unix milliseconds
+ * @param replicationDb the database selected in the replication stream, or -1; valid only with a replication ID
+ * @param replicationId the replication ID, or null if there is none
+ * @param replicationOffsetBytes the replication offset of the data
+ * @param aofBase true if the RDB is the base file of an AOF
  */
 public record RdbInfo(
         String redisVersion,
@@ -23,17 +21,17 @@ public record RdbInfo(
         @Nullable String replicationId,
         long replicationOffsetBytes,
         boolean aofBase) {
-    /** Greatest offset that a history is continued at: none ever comes from there to the end of all numbers. */
+    /** The highest accepted replication offset, which leaves enough headroom that it never overflows. */
     public static final long MAX_OFFSET_BYTES = Long.MAX_VALUE / 2;
 
     private static final int ID_LENGTH = 40;
 
-    /** Without replication, and no base of an append only file. */
+    /** Creates the fields of a plain RDB without replication state. */
     public static RdbInfo of(String redisVersion, long createdMs, long usedMemoryBytes) {
         return new RdbInfo(redisVersion, createdMs, usedMemoryBytes, -1, null, 0, false);
     }
 
-    /** What fields tell of the replication; null when that is not all of it. */
+    /** Extracts the replication state from auxiliary fields, or returns null if it is incomplete or invalid. */
     public static @Nullable RdbInfo read(Map<String, String> fields) {
         String id = fields.get("repl-id");
         try {
@@ -47,7 +45,7 @@ public record RdbInfo(
         }
     }
 
-    /** The fields in Redis' order. */
+    /** Returns the fields in the order in which Redis writes them. */
     public Map<String, String> auxiliary() {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("redis-ver", redisVersion);

@@ -16,9 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Puts what an RDB holds into a key space and among libraries of functions, which should be empty. */
+/** Loads the content of an RDB into a keyspace and its function libraries, which are normally empty. */
 public final class RdbLoader implements RdbVisitor {
-    /** Hints of a file's key counts are believed up to here. */
+    /** Cap on the key count hint of a file. */
     private static final int MAX_EXPANSION = 1 << 20;
 
     private final Keyspace keyspace;
@@ -35,11 +35,9 @@ public final class RdbLoader implements RdbVisitor {
     private final List<Expired> expired = new ArrayList<>();
 
     /**
-     * Loads into {@code keyspace} and {@code libraries}.
+     * Creates a loader.
      *
-     * @param limits the encodings of values
-     * @param nowMs wall time, milliseconds
-     * @param keepExpired whether keys whose time has come are loaded too, as a replica does, whose master deletes them
+     * @param keepExpired true to load expired keys too, as a replica does because its master deletes them
      */
     public RdbLoader(Keyspace keyspace, Libraries libraries, EncodingLimits limits, long nowMs, boolean keepExpired) {
         this.keyspace = keyspace;
@@ -109,51 +107,41 @@ public final class RdbLoader implements RdbVisitor {
         loaded++;
     }
 
-    /**
-     * Loads as {@code config} says: whether the checksum matters, and whether it is noted of keys how often they are
-     * used, as under an LFU policy, or when they were used last.
-     */
+    /** Applies {@code rdbchecksum}, and selects LFU or LRU metadata according to {@code maxmemory-policy}. */
     public RdbLoader by(ServerConfig config) {
         byFrequency = config.usesFrequency();
         forgivesChecksum = !config.flag(ConfigKey.RDBCHECKSUM);
         return this;
     }
 
-    /** Says whether what is there already gives way; else that is a mistake of the file. */
+    /** Sets whether duplicate keys and libraries replace existing ones. Otherwise they are an error. */
     public RdbLoader replaces(boolean on) {
         replaces = on;
         return this;
     }
 
-    /** The encodings of values. */
     public EncodingLimits limits() {
         return limits;
     }
 
-    /** The auxiliary fields, in the file's order. */
+    /** Returns the auxiliary fields in file order. */
     public Map<String, String> auxiliary() {
         return auxiliary;
     }
 
-    /** Whether loading ended at a key that was there already. */
+    /** Returns true if loading failed on a duplicate key. */
     public boolean conflicts() {
         return conflicts;
     }
 
-    /** How many keys were loaded. */
+    /** Returns the number of keys loaded. */
     public long loaded() {
         return loaded;
     }
 
-    /**
-     * A key that was passed over.
-     *
-     * @param database its number
-     * @param key its name
-     */
+    /** An expired key that was skipped. */
     public record Expired(int database, byte[] key) {}
 
-    /** The keys that were passed over, their time having come. */
     public List<Expired> expired() {
         return expired;
     }

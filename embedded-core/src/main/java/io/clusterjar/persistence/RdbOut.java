@@ -8,8 +8,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primitives of RDB, written: lengths, strings, numbers. With a sink the bytes go there in chunks, without one they
- * are kept. Reckons the checksum of all that is written.
+ * Writes RDB primitives and computes their checksum. Output goes to a sink in chunks, or accumulates in memory if there
+ * is no sink.
  */
 final class RdbOut {
     private static final int FIRST_BYTES = 256;
@@ -29,10 +29,10 @@ final class RdbOut {
     private long sent;
 
     /**
-     * Writes to {@code sink}, or keeps all.
+     * Creates an output.
      *
-     * @param room is asked whether there is memory for long strings in their compressed form, beside the others; and
-     *     without a sink for all that is kept: else {@link java.io.UncheckedIOException} is thrown
+     * @param room approves large allocations. If it refuses, a string is written uncompressed, and growing the buffer
+     *     of an output without a sink throws {@link java.io.UncheckedIOException}
      */
     RdbOut(@Nullable RdbSink sink, boolean compress, LongPredicate room) {
         this.room = room;
@@ -40,7 +40,6 @@ final class RdbOut {
         this.compress = compress;
     }
 
-    /** Says whether long strings are compressed from now on. */
     void compress(boolean on) {
         compress = on;
     }
@@ -85,7 +84,7 @@ final class RdbOut {
         longLe(Double.doubleToRawLongBits(value));
     }
 
-    /** A length in its shortest form; unsigned. */
+    /** Writes an unsigned length in its shortest form. */
     void length(long value) {
         reserve(9);
         if (value >= 0 && value < 1 << 6) {
@@ -108,7 +107,7 @@ final class RdbOut {
         string(bytes, 0, bytes.length);
     }
 
-    /** A string: as an integer when it is a short one, compressed when that pays. */
+    /** Writes a string, as an integer or compressed where that is shorter. */
     void string(byte[] bytes, int offset, int count) {
         if (count <= LONGEST_ENCODED_INTEGER && Numbers.isLong(bytes, offset, count)) {
             long value = Numbers.parseLong(bytes, offset, count);
@@ -124,7 +123,6 @@ final class RdbOut {
         raw(bytes, offset, count);
     }
 
-    /** Whether there is memory for so many bytes at once. */
     boolean hasRoom(long bytes) {
         return room.test(bytes);
     }
@@ -162,19 +160,17 @@ final class RdbOut {
         return true;
     }
 
-    /** The checksum of everything so far. */
+    /** Returns the checksum of all bytes written so far. */
     long crc() {
         crc = Crc64.update(crc, buffer, summed, length - summed);
         summed = length;
         return crc;
     }
 
-    /** How many bytes were written in all. */
     long lengthBytes() {
         return sent + length;
     }
 
-    /** Hands what is buffered to the sink. */
     void flush() {
         if (sink != null && length > 0) {
             crc();
@@ -185,7 +181,7 @@ final class RdbOut {
         }
     }
 
-    /** Forgets everything, when there is no sink, and keeps its buffers, but for a long one. */
+    /** Discards the output, and releases the buffer if it is large. Only without a sink. */
     void beginAgain() {
         if (buffer.length > CHUNK_BYTES) {
             buffer = new byte[FIRST_BYTES];
@@ -195,12 +191,12 @@ final class RdbOut {
         crc = 0;
     }
 
-    /** Everything, when there is no sink, in the first {@link #lengthBytes} bytes; valid until more is written. */
+    /** Returns the array that starts with the output, valid until the next write. Only without a sink. */
     byte[] buffer() {
         return buffer;
     }
 
-    /** Everything, when there is no sink. */
+    /** Returns a copy of the output. Only without a sink. */
     byte[] toBytes() {
         return resized(length);
     }

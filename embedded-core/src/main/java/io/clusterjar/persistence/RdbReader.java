@@ -8,17 +8,17 @@ import io.clusterjar.store.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an RDB of version 1 to 12, in pieces, however long it is. Version 12 is that of Redis 7.4 and 8.0: what it has
- * beyond 11, such as fields that expire, is refused by its name. One thread at a time.
+ * A streaming parser for RDB versions 1 to 12. Features of version 12 (Redis 7.4 and 8.0) that version 11 lacks, such
+ * as hash field expiry, are rejected with a specific message. Not thread-safe.
  */
 public final class RdbReader {
-    /** Type, key and value take no less. */
+    /** Minimum size of a type, key and value. */
     private static final int MIN_ENTRY_BYTES = 3;
 
     private final RdbVisitor visitor;
     private final EncodingLimits limits;
     private final RdbIn in;
-    private long entryAt; // offset of what is being read
+    private long entryAt; // offset of the current record
     private int version;
     private boolean finished;
 
@@ -28,16 +28,13 @@ public final class RdbReader {
     private int idleSeconds = RdbVisitor.UNKNOWN;
     private int frequency = RdbVisitor.UNKNOWN;
 
-    /**
-     * Reads {@code source}, which is not closed, and tells {@code visitor}; values are encoded within {@code limits}.
-     */
+    /** Creates a reader without a memory limit. It does not close the source. */
     public RdbReader(Source source, RdbVisitor visitor, EncodingLimits limits) {
         this(new RdbIn(source, bytes -> {}), visitor, limits);
     }
 
     /**
-     * Reads on only as long as {@code memory} lends what the data need; else {@link #read} throws
-     * {@link java.io.UncheckedIOException}.
+     * Creates a reader whose {@link #read} throws {@link java.io.UncheckedIOException} if {@code memory} is exhausted.
      */
     public RdbReader(Source source, RdbVisitor visitor, EncodingLimits limits, Memory memory) {
         this(new RdbIn(source, bytes -> claim(memory, bytes)), visitor, limits);
@@ -55,28 +52,24 @@ public final class RdbReader {
         this.limits = limits;
     }
 
-    /** Reads a whole file that is in memory; returns how many bytes of it the RDB was, for an AOF may follow. */
+    /** Reads an in-memory file and returns the length of its RDB part, which AOF commands may follow. */
     public static int readAll(byte[] file, RdbVisitor visitor, EncodingLimits limits) {
         return (int) new RdbReader(new RdbIn(file, file.length, bytes -> {}), visitor, limits).read();
     }
 
     /**
-     * Reads to the end of the RDB, its checksum included.
+     * Reads to the end of the RDB, including the checksum.
      *
-     * @return how many bytes it was: fewer than the source has when something follows
-     * @throws CorruptRdb when it is none, or not complete
-     * @throws java.io.UncheckedIOException when the source cannot be read
+     * @return the length of the RDB, which is less than that of the source if other data follows
+     * @throws CorruptRdb if the RDB is malformed or truncated
+     * @throws java.io.UncheckedIOException if the source cannot be read
      */
     public long read() {
         read(Long.MAX_VALUE);
         return in.offset();
     }
 
-    /**
-     * Reads on, some {@code bytes} of the RDB; as {@link #read()}.
-     *
-     * @return whether that was its end
-     */
+    /** Reads about {@code bytes} more, and returns true at the end of the RDB. Throws as {@link #read()} does. */
     public boolean read(long bytes) {
         if (version == 0) {
             readHeader();
@@ -89,12 +82,14 @@ public final class RdbReader {
         return finished;
     }
 
-    /** How many bytes were read. */
+    /** Returns the number of bytes consumed. */
     public long offset() {
         return in.offset();
     }
 
-    /** What was taken from the source and follows the RDB: with it, who reads on has to begin. */
+    /**
+     * Returns the bytes after the RDB that were already read from the source. A subsequent reader must start with them.
+     */
     public byte[] ahead() {
         return in.ahead();
     }
@@ -116,7 +111,7 @@ public final class RdbReader {
         version = number;
     }
 
-    /** Reads one thing: an opcode with what belongs to it, or a key. */
+    /** Reads one record: an opcode with its operands, or a key. */
     private void readNext() {
         int opcode = in.raw();
         switch (opcode) {
@@ -142,7 +137,7 @@ public final class RdbReader {
             case RdbFormat.OPCODE_FUNCTION2 -> readFunction();
             case RdbFormat.OPCODE_FUNCTION_PRE_GA -> throw refused("function format of a Redis 7.0 release candidate");
             case RdbFormat.OPCODE_MODULE_AUX -> skipModuleData();
-            case RdbFormat.OPCODE_SLOT_INFO -> { // hints as well: a slot, its keys, and how many of them expire
+            case RdbFormat.OPCODE_SLOT_INFO -> { // hints only: slot, key count and TTL count
                 in.length();
                 in.length();
                 in.length();
@@ -168,7 +163,7 @@ public final class RdbReader {
             visitor.database(database, 0, 0);
             databaseKnown = true;
         }
-        if (value != null) { // an empty collection is passed over, as in Redis
+        if (value != null) { // skip an empty collection, as Redis does
             try {
                 visitor.entry(database, key, value, expireAtMs, idleSeconds, frequency);
             } catch (RdbRefused refused) {
@@ -180,9 +175,9 @@ public final class RdbReader {
         frequency = RdbVisitor.UNKNOWN;
     }
 
-    /** Passes over data of a module that is saved beside the keys; there are no modules here. */
+    /** Skips auxiliary module data, because modules are not supported. */
     private void skipModuleData() {
-        in.length(); // the module's id
+        in.length(); // module ID
         if (in.length() != RdbFormat.MODULE_OPCODE_UINT) {
             throw in.corrupt("module auxiliary data has an invalid 'when' opcode");
         }

@@ -1,8 +1,8 @@
 package io.clusterjar.persistence;
 
 /**
- * An RDB is sound, but who loads it cannot take it. {@link RdbReader} makes it a {@link CorruptRdb} that names the
- * byte.
+ * Thrown by a visitor that cannot load well-formed content. {@link RdbReader} converts it to a {@link CorruptRdb} with
+ * the offset.
  */
 final class RdbRefused extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -1,8 +1,8 @@
 package io.clusterjar.persistence;
 
-/** Takes the bytes of an RDB as they are made, in chunks. */
+/** Receives the bytes of an RDB in chunks as they are produced. */
 @FunctionalInterface
 public interface RdbSink {
-    /** Takes some bytes; the array is used again after the call. */
+    /** Writes bytes. The caller reuses the array afterwards. */
     void write(byte[] bytes, int offset, int length);
 }

@@ -11,18 +11,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Streams in RDB: their nodes as they are, then counters and groups. Written in the third version of the format; in the
- * first one some counters and in both older ones the consumers' active times are missing, and are reckoned from the
- * rest.
+ * The RDB encoding of streams: the raw nodes, then the counters and consumer groups. Version 1 lacks some counters, and
+ * versions 1 and 2 lack the consumers' active times. Missing values are derived from the rest.
  */
 final class RdbStream {
     private static final int ID_BYTES = 16;
 
     private RdbStream() {}
 
-    // ---- writing
 
-    /** Writes a stream, its consumers' active times if {@code activeTimes}: the third version, else the second. */
+    /** Writes a stream in version 3 if {@code activeTimes} is set, otherwise in version 2. */
     static void write(RdbOut out, StreamValue stream, boolean activeTimes) {
         out.length(stream.nodeCount());
         for (int i = 0; i < stream.nodeCount(); i++) {
@@ -70,7 +68,6 @@ final class RdbStream {
         }
     }
 
-    // ---- reading
 
     static StreamValue read(RdbIn in, int type) {
         StreamValue stream = new StreamValue();

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads values of every type and encoding that an RDB up to version 11 may hold, modules apart. */
+/** Reads values of every type and encoding up to RDB version 11, except module types. */
 final class RdbValueReader {
-    /** So many are compared with each other sooner than put into a table. */
+    /** Up to this many entries, pairwise comparison finds duplicates faster than a hash set. */
     private static final int FEW_ENTRIES = 16;
 
     private final RdbIn in;
@@ -33,7 +33,7 @@ final class RdbValueReader {
         this.limits = limits;
     }
 
-    /** The value, or null when it is an empty collection. */
+    /** Reads a value, or returns null for an empty collection. */
     static @Nullable Value read(RdbIn in, int type, EncodingLimits limits) {
         return new RdbValueReader(in, limits).read(type);
     }
@@ -73,7 +73,6 @@ final class RdbValueReader {
                 : StringValue.text(own);
     }
 
-    // ---- lists
 
     private @Nullable Value list() {
         int count = in.count();
@@ -109,7 +108,6 @@ final class RdbValueReader {
         return nodes.isEmpty() ? null : ListValue.of(nodes, limits.listMaxListpackSize());
     }
 
-    // ---- sets
 
     private @Nullable Value set() {
         int count = in.count();
@@ -143,7 +141,6 @@ final class RdbValueReader {
         }
     }
 
-    // ---- sorted sets
 
     private @Nullable Value sortedSet(int type) {
         int count = in.count();
@@ -192,7 +189,6 @@ final class RdbValueReader {
         return pack.isEmpty() ? null : sorted;
     }
 
-    // ---- hashes
 
     private @Nullable Value hash() {
         int count = in.count();
@@ -223,9 +219,8 @@ final class RdbValueReader {
         return pack.isEmpty() ? null : hash;
     }
 
-    // ---- packed collections
 
-    /** The listpack that the next string is, or is turned into. */
+    /** Reads the next string as a listpack, converting legacy encodings. */
     private Listpack pack(int type) {
         long before = in.offset();
         byte[] blob = in.string();
@@ -247,7 +242,10 @@ final class RdbValueReader {
         return new CorruptRdb("corrupt encoded value (" + corrupt.getMessage() + " of the value)", offset);
     }
 
-    /** Checks that every other entry, {@code skip} being 1, or every entry is there once only, and no pair half. */
+    /**
+     * Checks that there are no duplicates and no incomplete pair. With {@code skip} 1, only every second entry is
+     * compared.
+     */
     private void checkNoneTwice(Listpack pack, int skip) {
         if (pack.count() % (skip + 1) != 0) {
             throw in.corrupt("listpack of pairs has an odd number of entries");

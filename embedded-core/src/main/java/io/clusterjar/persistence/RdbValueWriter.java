@@ -11,8 +11,8 @@ import io.clusterjar.store.StringValue;
 import io.clusterjar.store.Value;
 
 /**
- * Writes values as RDB has them: the type's number, and the body that follows the key. For Redis 7.0 small sets are
- * written as large ones, and streams without the consumers' active times.
+ * Writes the type byte and the body of RDB values. In the Redis 7.0 format, listpack sets are written as plain sets,
+ * and streams without the consumers' active times.
  */
 final class RdbValueWriter {
     private RdbValueWriter() {}
@@ -59,7 +59,7 @@ final class RdbValueWriter {
     private static void writeString(RdbOut out, StringValue text) {
         if (text.isInteger() || text.isChunked() && out.hasRoom(text.lengthBytes())) {
             out.string(text.toBytes());
-        } else if (text.isChunked()) { // no room for all at once, nor to compress it
+        } else if (text.isChunked()) { // not enough memory to copy or compress it
             out.length(text.lengthBytes());
             text.forEachPart(0, text.lengthBytes(), (buffer, offset, length) -> {
                 out.raw(buffer, offset, length);
@@ -108,7 +108,7 @@ final class RdbValueWriter {
         }
     }
 
-    /** The highest score first: whoever reads it adds each member at the head of its list. */
+    /** Writes the highest score first, so that Redis inserts each member at the head of its skip list. */
     private static void writeSortedSet(RdbOut out, SortedSetValue sorted) {
         Listpack pack = sorted.listpack();
         if (pack != null) {

@@ -2,34 +2,30 @@ package io.clusterjar.persistence;
 
 import io.clusterjar.store.Value;
 
-/** Hears what is in an RDB, in the order it is found. */
+/** Receives the content of an RDB in file order. */
 public interface RdbVisitor {
-    /** {@link #entry}'s idle time or frequency when the file does not say it. */
+    /** The idle time or frequency of an {@link #entry} for which the file has none. */
     int UNKNOWN = -1;
 
-    /** An auxiliary field. */
     default void auxiliary(byte[] name, byte[] value) {}
 
-    /** A library of functions, its source with the shebang line. */
+    /** Receives the source of a function library, including its shebang line. */
     default void function(byte[] source) {}
 
-    /** A database begins; both counts are hints. */
+    /** Starts a database. Both counts are hints. */
     default void database(int index, long keys, long expires) {}
 
-    /** Whether the data are taken, too, when the checksum at their end is wrong. */
+    /** Returns true to accept a file with a wrong checksum. */
     default boolean forgivesChecksum() {
         return false;
     }
 
     /**
-     * A key.
+     * Receives a key. The visitor takes ownership of the key array and the value.
      *
-     * @param database the number of its database
-     * @param key its own array
-     * @param value a value of its own
-     * @param expireAtMs wall time in milliseconds, or {@link io.clusterjar.store.KeyEntry#NEVER}
-     * @param idleSeconds seconds since it was used last, or {@link #UNKNOWN}
-     * @param frequency logarithmic counter of its use, 0 to 255, or {@link #UNKNOWN}
+     * @param expireAtMs Unix milliseconds, or {@link io.clusterjar.store.KeyEntry#NEVER}
+     * @param idleSeconds the LRU idle time, or {@link #UNKNOWN}
+     * @param frequency the LFU counter from 0 to 255, or {@link #UNKNOWN}
      */
     void entry(int database, byte[] key, Value value, long expireAtMs, int idleSeconds, int frequency);
 }

@@ -10,10 +10,8 @@ import io.clusterjar.store.Value;
 import java.util.Map;
 
 /**
- * Writes an RDB, version 11 or the one of Redis 7.0, into a sink, in chunks of some 16 KiB. In order: {@link #begin}, functions, then each
- * database with its entries, {@link #end}.
- *
- * <p>One thread at a time; what is written is what the values are at the moment of the call.
+ * Writes an RDB of version 11, or 10 for Redis 7.0, to a sink in chunks of about 16 KiB. Call {@link #begin}, then
+ * write the functions and each database with its entries, then call {@link #end}. Not thread-safe.
  */
 public final class RdbWriter implements DataWriter {
     private static final String BY_IDLE_TIME = "-lru";
@@ -28,11 +26,11 @@ public final class RdbWriter implements DataWriter {
     private boolean for70;
 
     /**
-     * Writes into {@code sink}: compressed and with a checksum if {@code config} says so, and with each key what
-     * {@code maxmemory-policy} goes by: when it was used last, how often, or neither.
+     * Creates a writer. The configuration selects compression, the checksum, and LRU or LFU metadata according to
+     * {@code maxmemory-policy}.
      *
-     * @param memory what compressing may use
-     * @param atMs wall time now, milliseconds
+     * @param memory limits the buffers for compression
+     * @param atMs the current time in Unix milliseconds
      */
     public RdbWriter(RdbSink sink, ServerConfig config, Memory memory, long atMs) {
         out = new RdbOut(sink, config.flag(ConfigKey.RDBCOMPRESSION), memory::lends);
@@ -43,16 +41,13 @@ public final class RdbWriter implements DataWriter {
         nowMs = atMs;
     }
 
-    /**
-     * Writes so that Redis 7.0 can read it, if {@code on}. Nothing is missing then but when consumers of streams were
-     * active last.
-     */
+    /** Selects the format of Redis 7.0, which loses only the active times of stream consumers. */
     public RdbWriter for70(boolean on) {
         for70 = on;
         return this;
     }
 
-    /** The head of the file and its auxiliary fields, in the map's order. */
+    /** Writes the file header and the auxiliary fields, in map order. */
     public void begin(Map<String, String> auxiliary) {
         byte[] magic = Bytes.latin1(RdbFormat.MAGIC + (for70 ? RdbFormat.VERSION_OF_7_0 : RdbFormat.VERSION));
         out.raw(magic, 0, magic.length);
@@ -63,13 +58,12 @@ public final class RdbWriter implements DataWriter {
         });
     }
 
-    /** A library of functions, its source with the shebang line. */
+    /** Writes the source of a function library, including its shebang line. */
     public void function(byte[] source) {
         out.raw(RdbFormat.OPCODE_FUNCTION2);
         out.string(source);
     }
 
-    /** The head of a database: its number, and hints of how many keys follow and how many of them expire. */
     @Override
     public void database(int index, long keys, long expires) {
         select(index);
@@ -78,14 +72,12 @@ public final class RdbWriter implements DataWriter {
         out.length(expires);
     }
 
-    /** More entries of a database whose head was written before. */
     @Override
     public void select(int index) {
         out.raw(RdbFormat.OPCODE_SELECTDB);
         out.length(index);
     }
 
-    /** A key with its time to live and its value. */
     @Override
     public void entry(KeyEntry entry) {
         if (entry.expireAtMs() != KeyEntry.NEVER) {
@@ -105,7 +97,6 @@ public final class RdbWriter implements DataWriter {
         RdbValueWriter.write(out, value, for70);
     }
 
-    /** The end of the file with its checksum; everything is in the sink then. */
     @Override
     public void end() {
         out.raw(RdbFormat.OPCODE_EOF);
@@ -113,7 +104,6 @@ public final class RdbWriter implements DataWriter {
         out.flush();
     }
 
-    /** How many bytes were written. */
     @Override
     public long lengthBytes() {
         return out.lengthBytes();

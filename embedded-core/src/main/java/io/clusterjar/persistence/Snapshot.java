@@ -7,18 +7,17 @@ import io.clusterjar.store.Keyspace;
 import java.util.Collection;
 
 /**
- * All data of a node as an RDB: written for {@code SAVE}, full syncs and AOF bases, and read back. Neither way is there
- * more of it in memory than a piece, besides the keys themselves.
+ * Writes and loads a complete RDB synchronously. Both directions stream the data, so only one chunk of the file is in
+ * memory.
  */
 public final class Snapshot {
     private Snapshot() {}
 
     /**
-     * Writes everything as it is now, in the way {@code config} says.
+     * Writes an RDB and returns its length.
      *
-     * @param functions the sources of the libraries of functions
-     * @param memory what it may use meanwhile
-     * @return how many bytes went into {@code sink}
+     * @param functions the sources of the function libraries
+     * @param memory limits temporary buffers
      */
     public static long write(
             Keyspace keyspace,
@@ -34,7 +33,7 @@ public final class Snapshot {
         return writer.lengthBytes();
     }
 
-    /** Writes all keys as they are now through {@code writer}, which has written what comes before them. */
+    /** Writes all keys through a writer that has already written its header. */
     public static void write(Keyspace keyspace, DataWriter writer) {
         for (int i = 0; i < keyspace.count(); i++) {
             Database database = keyspace.db(i);
@@ -50,10 +49,10 @@ public final class Snapshot {
     }
 
     /**
-     * Loads file {@code name} into {@code loader}'s key space; whether there was one.
+     * Loads a file, and returns false if it does not exist. The file is never modified.
      *
-     * @throws CorruptRdb when the file is damaged; its message names file and byte, the file is left as it was
-     * @throws java.io.UncheckedIOException when the file cannot be read, or {@code memory} has no room for the data
+     * @throws CorruptRdb if the file is damaged; the message names the file and offset
+     * @throws java.io.UncheckedIOException if the file cannot be read or {@code memory} is exhausted
      */
     public static boolean load(Disk disk, String name, RdbLoader loader, Memory memory) {
         try (Source file = disk.open(name)) {

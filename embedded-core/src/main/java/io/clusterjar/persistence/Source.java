@@ -3,21 +3,18 @@ package io.clusterjar.persistence;
 import io.clusterjar.store.ImageIn;
 import java.util.Objects;
 
-/**
- * Bytes that are read once, in pieces, from the first to the last: a file, or what came over a link. One thread at a
- * time.
- */
+/** A sequential byte source of known length, such as a file or a received RDB. Not thread-safe. */
 public interface Source extends ImageIn.Origin, AutoCloseable {
     /**
-     * Reads some bytes, one at least unless {@code length} is 0.
+     * Reads at least one byte, unless {@code length} is 0.
      *
-     * @return how many, or -1 when all were read
-     * @throws java.io.UncheckedIOException when they cannot be read
+     * @return the number of bytes read, or -1 at the end
+     * @throws java.io.UncheckedIOException if reading fails
      */
     @Override
     int read(byte[] into, int offset, int length);
 
-    /** Leaves out the next {@code bytes}, or all that are left. */
+    /** Skips {@code bytes}, or to the end. */
     @Override
     default void skip(long bytes) {
         byte[] skipped = new byte[(int) Math.min(bytes, 64 * 1024)];
@@ -27,14 +24,14 @@ public interface Source extends ImageIn.Origin, AutoCloseable {
         }
     }
 
-    /** How many bytes there are in all, those included that were read. */
+    /** Returns the total length, including bytes already read. */
     long lengthBytes();
 
-    /** Lets go of what is behind it. Closing twice is fine. */
+    /** Releases the underlying resource. Idempotent. */
     @Override
     void close();
 
-    /** The bytes of an array, which is not copied. */
+    /** Wraps an array without copying it. */
     static Source of(byte[] bytes) {
         return new Source() {
             private int at;
@@ -55,7 +52,7 @@ public interface Source extends ImageIn.Origin, AutoCloseable {
 
             @Override
             public void close() {
-                // nothing is held open
+                // no resources to release
             }
         };
     }

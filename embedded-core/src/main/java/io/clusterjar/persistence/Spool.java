@@ -4,8 +4,9 @@ import io.clusterjar.base.Memory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An RDB between two nodes: few bytes are kept in memory, many on the disk. Written once, then read from the beginning
- * by any number of readers; what they all have passed is let go where it is in memory. One thread at a time.
+ * A buffer for an RDB in transit between nodes, which spills to disk above 1 MB. It is written once and then read from
+ * the start by any number of readers. After {@link #close}, memory that all readers have passed is released. Not
+ * thread-safe.
  */
 public final class Spool implements RdbSink, AutoCloseable {
     private static final int MAX_IN_MEMORY_BYTES = 1 << 20;
@@ -13,22 +14,22 @@ public final class Spool implements RdbSink, AutoCloseable {
 
     private final Disk disk;
     private final String name;
-    private @Nullable Chunks memory = new Chunks(Memory.PLENTY); // it is short as long as it is here
+    private @Nullable Chunks memory = new Chunks(Memory.PLENTY); // small, so it needs no limit
     private Disk.@Nullable Appender file;
     private long lengthBytes;
     private int readers;
     private boolean closed;
 
-    /** An empty one, which uses the file {@code name} when it grows. */
+    /** Creates an empty buffer that spills to the file {@code name}. */
     public Spool(Disk disk, String name) {
         this.disk = disk;
         this.name = name;
     }
 
     /**
-     * Adds bytes at the end.
+     * Appends bytes.
      *
-     * @throws java.io.UncheckedIOException when neither memory nor disk has room for them
+     * @throws java.io.UncheckedIOException if memory or the disk is full
      */
     @Override
     public void write(byte[] bytes, int offset, int length) {
@@ -56,12 +57,11 @@ public final class Spool implements RdbSink, AutoCloseable {
         }
     }
 
-    /** How many bytes were written. */
     public long lengthBytes() {
         return lengthBytes;
     }
 
-    /** Reads all that was written, which is complete. */
+    /** Opens a reader. Writing must be complete. */
     public Source open() {
         Chunks kept = memory;
         Source source = kept != null ? kept.open() : disk.open(name);
@@ -72,7 +72,7 @@ public final class Spool implements RdbSink, AutoCloseable {
         return new Reader(source);
     }
 
-    /** Nobody will open it any more; who reads it may go on. Closing twice is fine. */
+    /** Releases the buffer once the open readers have finished. No more may be opened. Idempotent. */
     @Override
     public void close() {
         if (!closed) {
@@ -85,7 +85,7 @@ public final class Spool implements RdbSink, AutoCloseable {
         }
     }
 
-    /** Not every operating system lets a file be deleted that is being read. */
+    /** Deletes the file after the last reader has closed, because some operating systems cannot delete an open file. */
     private void removeFile() {
         if (file != null && closed && (readers == 0 || disk.isInMemory())) {
             disk.delete(name);

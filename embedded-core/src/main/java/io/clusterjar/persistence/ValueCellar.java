@@ -14,29 +14,28 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongHashSet;
 
 /**
- * A cellar for values in a {@link BlobStore}: a string as it is, any other value as an RDB has it, in as many pieces as
- * it takes.
+ * An off-heap store on top of a {@link BlobStore}. Strings are stored raw and other values in their RDB encoding, in as
+ * many chunks as necessary.
  *
- * <p>A ticket is the number of the first piece, doubled; one is added when that piece only names the others.
+ * <p>A handle is the ID of the first blob, shifted left by one. The low bit is set if that blob is an index.
  *
- * <p>Values that the last checkpoint knows of stay until there is another, though their keys have others by then: whoever
- * goes back to it finds them.
+ * <p>Values that the last checkpoint references are kept until the next checkpoint is durable, even if their keys have
+ * changed, so that recovery finds them.
  */
 public final class ValueCellar implements Cellar {
     private final BlobStore blobs;
     private final Supplier<EncodingLimits> limits;
     private final Pieces pieces;
-    /** Tickets below are known to the last checkpoint. */
+    /** Handles below this may be referenced by a checkpoint. */
     private long kept;
-    /** What would be gone but for it, in the order in which it went. */
+    /** Removed values that are kept for a checkpoint, in order of removal. */
     private final LongArrayList leaving = new LongArrayList();
 
-    /** How many of these the checkpoint does not know of that is being written. */
+    /** The number of leading {@link #leaving} that the checkpoint in progress does not reference. */
     private int begun;
 
     private long size;
 
-    /** Keeps values in {@code blobs}. */
     public ValueCellar(BlobStore blobs, Supplier<EncodingLimits> limits) {
         this.blobs = blobs;
         this.limits = limits;
@@ -125,17 +124,16 @@ public final class ValueCellar implements Cellar {
         return size;
     }
 
-    /** How many pieces its values are in. */
+    /** Returns the number of blobs in use. */
     public long pieces() {
         return blobs.count();
     }
 
-    /** What it takes on the disk, in bytes. */
     public long diskBytes() {
         return blobs.diskBytes();
     }
 
-    /** What was only copied is as it was written, what came back as it is read: tables differ in their order. */
+    /** Also compares with a re-encoded copy, because loading a table changes its iteration order. */
     @Override
     public boolean holds(long ticket, Value value) {
         byte[] now = bytes(value);
@@ -152,15 +150,14 @@ public final class ValueCellar implements Cellar {
         return all[0];
     }
 
-    // ---- checkpoints
 
-    /** A checkpoint is being written that knows of all values that are here now. {@link #keep} says that it is good. */
+    /** Protects all current values for a checkpoint that is being written. {@link #keep} completes it. */
     public void begin() {
         begun = leaving.size();
         kept = blobs.last() + 1 << 1;
     }
 
-    /** The checkpoint that was begun last is good, and the one before is no more. */
+    /** Removes the values that only the previous checkpoint referenced, once the new one is durable. */
     public void keep() {
         LongArrayList since = new LongArrayList();
         for (int i = 0; i < leaving.size(); i++) {
@@ -176,12 +173,12 @@ public final class ValueCellar implements Cellar {
     }
 
     /**
-     * Goes on with what a checkpoint knows of.
+     * Resumes from a checkpoint.
      *
-     * @param count how many values that are
-     * @param tickets visits them
-     * @param inOrder whether there is nothing else; if not, the rest is removed, and looked whether all is there
-     * @throws CorruptBlobs when something is missing
+     * @param count the number of values that it references
+     * @param tickets visits their handles
+     * @param inOrder false to remove unreferenced blobs and verify that the others exist
+     * @throws CorruptBlobs if a blob is missing
      */
     public void resume(long count, Consumer<LongConsumer> tickets, boolean inOrder) {
         begin();
@@ -196,7 +193,7 @@ public final class ValueCellar implements Cellar {
         }
     }
 
-    /** Lets go of everything, so that it can be opened again. */
+    /** Performs the deferred removals and closes the store cleanly. */
     public void close() {
         leaving.forEachOrderedLong(pieces::remove);
         blobs.close();

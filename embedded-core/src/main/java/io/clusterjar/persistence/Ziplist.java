@@ -5,8 +5,9 @@ import io.clusterjar.store.CorruptEncoding;
 import io.clusterjar.store.Listpack;
 
 /**
- * The compact list of Redis before 7.0, read into a {@link Listpack}: total bytes (4, LE), offset of the last entry (4,
- * LE), count (2, LE), entries, 0xFF. An entry has the length of the one before it, an encoding, and data.
+ * Converts a ziplist, the compact list of Redis before 7.0, to a {@link Listpack}. The format is: total bytes (4, LE),
+ * offset of the last entry (4, LE), count (2, LE), entries, 0xFF. An entry consists of the previous entry's length, an
+ * encoding and data.
  */
 final class Ziplist {
     private static final int HEADER = 10;
@@ -21,7 +22,7 @@ final class Ziplist {
         this.bytes = bytes;
     }
 
-    /** The entries of a ziplist; {@link CorruptEncoding} when it is none. */
+    /** Converts a ziplist, or throws {@link CorruptEncoding}. */
     static Listpack read(byte[] bytes) {
         return new Ziplist(bytes).read();
     }
@@ -102,7 +103,7 @@ final class Ziplist {
         };
     }
 
-    /** The end mark is no entry's. */
+    /** Throws unless {@code count} bytes remain before the terminator. */
     private void need(int count) {
         if (count < 0 || count > bytes.length - 1 - at) {
             throw new CorruptEncoding("ziplist entry longer than the ziplist", at);

@@ -5,8 +5,8 @@ import io.clusterjar.store.CorruptEncoding;
 import io.clusterjar.store.Listpack;
 
 /**
- * The compact hash of Redis before 2.6, read into a {@link Listpack}: count (1 byte), then length, field, length,
- * unused bytes (1 byte), value, unused bytes, and so on, 0xFF.
+ * Converts a zipmap, the compact hash of Redis before 2.6, to a {@link Listpack}. The format is: count (1 byte), pairs,
+ * 0xFF. A pair consists of length, field, length, padding length (1 byte), value and padding.
  */
 final class Zipmap {
     private static final int END = 0xff;
@@ -19,7 +19,7 @@ final class Zipmap {
         this.bytes = bytes;
     }
 
-    /** Fields and values in turn; {@link CorruptEncoding} when it is no zipmap. */
+    /** Returns alternating fields and values, or throws {@link CorruptEncoding}. */
     static Listpack read(byte[] bytes) {
         return new Zipmap(bytes).read();
     }

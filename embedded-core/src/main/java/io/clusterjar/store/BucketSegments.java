@@ -4,18 +4,18 @@ import io.clusterjar.base.Memory;
 import java.util.Arrays;
 
 /**
- * Buckets in arrays of up to 2 MB, so that more are added without a copy of all. The last array grows by a half at a
- * time. Why they become so long, and no longer, is said in {@link Pages}.
+ * A growable array of hash buckets, split into segments of up to 2 MB so that growth never copies all buckets. The last
+ * segment grows by half at a time. {@link Pages} explains the size limit.
  */
 final class BucketSegments {
-    /** How many words a bucket has. */
+    /** Longs per bucket. */
     static final int LONGS = 8;
 
-    /** How many an array has at most: with the array's head they fit into 2 MB. */
+    /** Maximum buckets per segment. With the array header, a segment fits into 2 MB. */
     private static final int BUCKETS = (1 << 15) - 1;
-    /** An array that follows others begins with an eighth of as many as they have. */
+    /** A new segment starts with an eighth of the capacity of all earlier segments. */
     private static final int SHARE = (BUCKETS + 1) / 8;
-    /** An array of up to so many words is doubled when it is full. */
+    /** Segments shorter than this many longs double when they grow. */
     private static final int SHORT = LONGS << 10;
 
     private static final long[] NOTHING = {};
@@ -23,22 +23,19 @@ final class BucketSegments {
     private final NextArray<long[]> next = new NextArray<>(long[]::new, Long.BYTES);
     private long[][] segments = {};
 
-    /** Lets arrays be made ahead in {@code memory}. */
     void makeIn(Memory memory) {
         next.makeIn(memory);
     }
 
-    /** The array that holds a bucket. */
     long[] segment(int bucket) {
         return segments[bucket / BUCKETS];
     }
 
-    /** Where a bucket begins in its array. */
     static int offset(int bucket) {
         return bucket % BUCKETS * LONGS;
     }
 
-    /** Makes sure that there is a bucket {@code number}; it is empty if it was not there. */
+    /** Ensures that bucket {@code number} exists. A new bucket is empty. */
     void add(int number) {
         int segment = number / BUCKETS;
         if (segment >= segments.length) {
@@ -63,7 +60,7 @@ final class BucketSegments {
         return Math.min(BUCKETS * LONGS, Math.max(longer, segment * SHARE * LONGS));
     }
 
-    /** Makes sure that there are the buckets below {@code count}. */
+    /** Ensures that the first {@code count} buckets exist. */
     void addAll(int count) {
         for (int end = BUCKETS; end < count; end += BUCKETS) {
             add(end - 1);
@@ -86,7 +83,7 @@ final class BucketSegments {
         }
     }
 
-    /** Says that a bucket and those behind it are not needed any more. */
+    /** Releases the segment that starts at this bucket, if any. The bucket and all later ones must be unused. */
     void dropFrom(int number) {
         if (number > 0 && offset(number) == 0) {
             segments[number / BUCKETS] = NOTHING;

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * The buckets of a hash table whose entries are known by a position, which is not 0. The table grows and shrinks by one bucket at
- * a time.
+ * The buckets of a hash table whose entries are identified by a non-zero position. The table grows and shrinks by one
+ * bucket at a time.
  *
  * <pre>
  *   a bucket, 64 bytes:
@@ -15,33 +15,31 @@ import java.util.function.IntPredicate;
  *   | tags 0 - 7 | tags 8 - 11 | overflow | positions of 12 entries, four bytes each |
  * </pre>
  *
- * <p>A tag is eight bits of an entry's hash, 0 where there is none: a look at the tags mostly tells which entry can be
- * meant, or that none is. A bucket that is full goes on in another, its overflow.
+ * <p>A tag is eight bits of an entry's hash, or 0 for an empty cell. The tags rule out most entries without reading
+ * them. A full bucket continues in an overflow bucket.
  *
- * <p>Buckets are split in turn (linear hashing): of the {@code round} buckets, a power of two, the first {@code split}
- * have given half of their entries to the buckets {@code round} and on. When all have, the next round has twice as
- * many. So a scan can follow a cursor whose bits count from the highest down: it sees every entry that is there from
- * its first call to its last at least once.
+ * <p>The table uses linear hashing. Of the {@code round} buckets, a power of two, the first {@code split} have moved
+ * half of their entries to the buckets from {@code round} on. When all are split, {@code round} doubles. A reverse
+ * binary cursor, as in {@code dictScan}, therefore visits every entry that exists throughout a scan at least once.
  *
- * <p>One thread at a time. The order of entries follows from their hashes and the history of operations alone.
+ * <p>Not thread-safe. The iteration order depends only on the hashes and the sequence of operations.
  */
 abstract class Buckets {
-    /** No entry has this position. */
     static final int NONE = 0;
 
-    /** No cursor. */
+    /** Result of {@link #scanWhile} when the same cursor must be used again. */
     static final long AGAIN = -1;
 
     private static final int LONGS = BucketSegments.LONGS;
     private static final int PLACES = 12;
-    private static final int FIRST_PLACES = 8; // those whose tags are in the first word
-    /** Entries a bucket, on average, above which the table grows. */
+    private static final int FIRST_PLACES = 8; // cells whose tags are in the first long
+    /** Average entries per bucket at which the table grows. */
     private static final int FULL = 6;
-    /** Entries a bucket, on average, below which it shrinks. */
+    /** Average entries per bucket below which the table shrinks. */
     private static final int EMPTY = 2;
-    /** Buckets that one change may split or join. */
+    /** Maximum buckets that one insertion or removal splits or merges. */
     private static final int STEPS = 2;
-    /** Entries are drawn as if every bucket held so many; more are rare. */
+    /** Random selection treats every bucket as having this many cells. Fuller buckets are rare. */
     private static final int FAIR = 20;
 
     private static final int MAX_DRAWS = 2000;
@@ -51,8 +49,8 @@ abstract class Buckets {
     private static final long LOWER_HALF = 0xffffffffL;
 
     private final BucketSegments buckets = new BucketSegments();
-    private final BucketSegments overflows = new BucketSegments(); // the first is never used: 0 says that there is none
-    private int round; // 0 until there is an entry
+    private final BucketSegments overflows = new BucketSegments(); // index 0 means "none" and is never used
+    private int round; // 0 until the first insertion
     private int split;
     private int overflowCount;
     private int freeOverflow;
@@ -60,36 +58,31 @@ abstract class Buckets {
     private int paused;
     private int[] read = {};
 
-    /** Lets what it grows by be made ahead in {@code memory}. */
+    /** Allocates future large segments ahead of time through {@code memory}. */
     void makeIn(Memory memory) {
         buckets.makeIn(memory);
         overflows.makeIn(memory);
     }
 
-    /** The hash of an entry. */
     abstract int hashOf(int position);
 
-    /** Whether the entry at {@code position} is that of a key. */
     abstract boolean isOf(int position, int hash, byte[] buffer, int offset, int length);
 
-    // ---- what there is
 
-    /** How many entries. */
     final int size() {
         return size;
     }
 
-    /** How many buckets, overflows not counted. */
+    /** Returns the number of buckets, excluding overflow buckets. */
     final int bucketCount() {
         return round + split;
     }
 
-    /** What the buckets take. */
     final long bucketBytes() {
         return (long) (bucketCount() + overflowCount) * LONGS * Long.BYTES;
     }
 
-    /** The entry of a key with this hash, or {@link #NONE}. */
+    /** Returns the position of a key, or {@link #NONE}. */
     final int find(int hash, byte[] buffer, int offset, int length) {
         if (size == 0) {
             return NONE;
@@ -121,7 +114,10 @@ abstract class Buckets {
         }
     }
 
-    /** Reads the buckets of entries with these hashes, none of which waits for another; the sum means nothing. */
+    /**
+     * Loads the buckets of these hashes into the CPU cache with independent reads. The result only keeps the reads
+     * alive.
+     */
     final long touch(int[] hashes) {
         long sum = 0;
         for (int hash : hashes) {
@@ -131,7 +127,7 @@ abstract class Buckets {
         return sum;
     }
 
-    /** Puts in the place of each hash the position of an entry that may be meant, {@link #NONE} if none is seen at once. */
+    /** Replaces each hash with the position of the first of eight entries whose tag matches, or {@link #NONE}. */
     final void guess(int[] hashes) {
         for (int i = 0; i < hashes.length; i++) {
             int bucket = bucketOf(hashes[i]);
@@ -142,27 +138,25 @@ abstract class Buckets {
         }
     }
 
-    // ---- changes
 
-    /** Adds an entry that is not there yet. */
+    /** Adds an entry that is not in the table. */
     final void link(int hash, int position) {
         if (round == 0) {
             round = 1;
             buckets.add(0);
         }
-        for (int steps = STEPS; steps > 0 && grow(); steps--) {} // first, for memory may run out
+        for (int steps = STEPS; steps > 0 && grow(); steps--) {} // first, because allocation may fail
         put(hash, position);
         size++;
     }
 
-    /** Removes an entry. */
     final void unlink(int position) {
         exchange(hashOf(position), position, NONE);
         size--;
         for (int steps = STEPS; steps > 0 && shrink(); steps--) {}
     }
 
-    /** Puts {@code to} in the place of {@code from}, nothing when it is {@link #NONE}. */
+    /** Replaces position {@code from} with {@code to}, or clears the cell if that is {@link #NONE}. */
     final void exchange(int hash, int from, int to) {
         int bucket = bucketOf(hash);
         long[] in = buckets.segment(bucket);
@@ -183,7 +177,7 @@ abstract class Buckets {
         }
     }
 
-    /** Makes room for {@code count} entries at once, when there is none yet. */
+    /** Sizes an empty table for {@code count} entries. */
     final void expand(int count) {
         int wanted = count / FULL + 1;
         if (size == 0 && wanted > bucketCount()) {
@@ -193,7 +187,7 @@ abstract class Buckets {
         }
     }
 
-    /** Splits or joins one bucket if there should be more or fewer; whether it did. */
+    /** Splits or merges one bucket if the load requires it. Returns true if it did. */
     final boolean adjust() {
         return grow() || shrink();
     }
@@ -252,7 +246,7 @@ abstract class Buckets {
             }
             int more = (int) (in[at + 1] >>> Integer.SIZE);
             if (more == 0) {
-                more = newOverflow(); // other arrays may hold the overflows now
+                more = newOverflow(); // may reallocate the overflow segments
                 in = overflow == 0 ? buckets.segment(bucket) : overflows.segment(overflow);
                 in[at + 1] |= (long) more << Integer.SIZE;
             }
@@ -276,7 +270,7 @@ abstract class Buckets {
         return more;
     }
 
-    /** Makes sure that so many overflows are free, so that entries that were taken can be put for certain. */
+    /** Reserves free overflow buckets, so that reinserting drained entries cannot fail. */
     final void reserveOverflows(int count) {
         int free = freeOverflow;
         for (int i = 0; i < count; i++) {
@@ -295,14 +289,13 @@ abstract class Buckets {
         overflowCount++;
     }
 
-    // ---- buckets
 
     private static long tag(int hash) {
         int tag = hash >>> 24;
         return tag == 0 ? 1 : tag;
     }
 
-    /** The highest bit of each byte that is 0; perhaps of others above such a one, never of one below the first. */
+    /** Sets the high bit of each zero byte. False positives occur only above the lowest zero byte. */
     private static long zeroBytes(long word) {
         return word - EACH & ~word & HIGHEST;
     }
@@ -325,7 +318,7 @@ abstract class Buckets {
         in[pair] = in[pair] & ~(LOWER_HALF << half) | (position & LOWER_HALF) << half;
     }
 
-    /** Reads a bucket and its overflows into {@link #read}, and empties them; how many entries there were. */
+    /** Moves the entries of a bucket and its overflow buckets into {@link #read} and returns their number. */
     private int take(int bucket) {
         int count = read(bucket);
         long[] in = buckets.segment(bucket);
@@ -344,12 +337,12 @@ abstract class Buckets {
         return count;
     }
 
-    /** Looks at a bucket: how many entries it has. {@link #seen} tells which, until the next change. */
+    /** Loads a bucket for {@link #seen} and returns its entry count. The result is valid until the next change. */
     final int look(int bucket) {
         return read(bucket);
     }
 
-    /** Entry {@code i} of the bucket that was looked at last. */
+    /** Returns entry {@code i} of the bucket that was loaded last. */
     final int seen(int i) {
         return read[i];
     }
@@ -377,9 +370,8 @@ abstract class Buckets {
         }
     }
 
-    // ---- all entries
 
-    /** Any entry, all about equally likely; {@link #NONE} when there is none. */
+    /** Returns a roughly uniform random entry, or {@link #NONE} if the table is empty. */
     final int random(RandomSource random) {
         if (size == 0) {
             return NONE;
@@ -393,15 +385,15 @@ abstract class Buckets {
                 return read[index];
             }
         }
-        while (read(bucket) == 0) { // a table that is nearly empty: the next entry will do
+        while (read(bucket) == 0) { // nearly empty table: take the next entry
             bucket = (bucket + 1) % bucketCount();
         }
         return read[0];
     }
 
     /**
-     * Visits the entries of one bucket and of the bucket that was split from it. The first cursor is 0. An entry may be
-     * visited more than once. The visitor may remove the entry that it is given, but must change nothing else.
+     * Visits the entries of one bucket and of the bucket that was split from it. A scan starts at cursor 0 and may
+     * visit an entry more than once. The visitor may remove the current entry but must change nothing else.
      *
      * @return the next cursor, 0 at the end, or {@link #AGAIN} to repeat a step that the visitor stopped
      */
@@ -414,13 +406,13 @@ abstract class Buckets {
         if (!visit(bucket, visitor) || bucket < split && !visit(bucket + round, visitor)) {
             return AGAIN;
         }
-        // one is added to the masked bits, counted from the highest down
+        // Increment the masked bits from the highest bit down.
         return Long.reverse(Long.reverse(cursor | ~(long) mask) + 1);
     }
 
     /**
-     * Every entry once until the visit says false; whether it never did. The visit may remove the entry that it is
-     * given, and change nothing else.
+     * Visits every entry once, and returns false if the visitor stopped early. The visitor may remove the current entry
+     * but must change nothing else.
      */
     final boolean forEachWhile(IntPredicate visitor) {
         for (int bucket = 0; bucket < bucketCount(); bucket++) {
@@ -447,7 +439,6 @@ abstract class Buckets {
         }
     }
 
-    // ---- as an image
 
     void write(ImageOut out) {
         buckets.write(out);
@@ -469,7 +460,7 @@ abstract class Buckets {
         size = in.count();
     }
 
-    /** How many buckets hold how many entries; over 49 count as 49. */
+    /** Returns a histogram of entries per bucket, capped at 49. */
     final int[] chains() {
         int[] counts = new int[LONGEST_COUNTED + 1];
         int longest = 0;

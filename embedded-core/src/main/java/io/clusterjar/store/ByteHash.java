@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** A seeded hash of bytes: eight at a time, folded 128-bit products. Fast, and spread well in all its bits. */
+/** A fast seeded hash that folds 128-bit products of eight bytes at a time. All result bits are well distributed. */
 final class ByteHash {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long A = 0xa0761d6478bd642fL;

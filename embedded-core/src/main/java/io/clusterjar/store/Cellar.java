@@ -1,31 +1,29 @@
 package io.clusterjar.store;
 
 /**
- * Where values are that the heap has no room for: the port of a store beside it. Each value that is there has a ticket,
- * which its key keeps. The node's own thread only.
+ * Port for storing values outside the heap. Each stored value is identified by a handle, which its key's entry holds.
+ * Used by the node's thread only.
  */
 public interface Cellar {
-    /** No value has this ticket. */
     long NONE = 0;
 
-    /** Takes a copy of a value; its ticket, {@link #NONE} when there is no room for it. */
+    /** Stores a copy of a value and returns its handle, or {@link #NONE} if the store is full. */
     long put(Value value);
 
-    /** Takes a copy of a string; its ticket, {@link #NONE} when there is no room for it. */
+    /** Stores a copy of a string and returns its handle, or {@link #NONE} if the store is full. */
     long put(byte[] buffer, int offset, int length);
 
-    /** A value of its own, as it was given; a string has a buffer of its own. */
+    /** Returns an independent copy of a stored value. */
     Value get(long ticket);
 
-    /** Forgets a value, if it is there. */
+    /** Removes a value if it exists. */
     void remove(long ticket);
 
-    /** Forgets all values; their tickets are not given again. */
+    /** Removes all values. Their handles are not reused. */
     void clear();
 
-    /** How many values there are. */
     long size();
 
-    /** Whether it would give a value like {@code value} for that ticket: for assertions. */
+    /** Returns true if the stored value equals {@code value}. For assertions. */
     boolean holds(long ticket, Value value);
 }

@@ -5,25 +5,26 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * The keys of a database whose values need not all be on the heap: {@link #stow} takes those to a {@link Cellar} that
- * were not used for long. Keys, and when they expire, stay.
+ * A key table that moves its least recently used values to a {@link Cellar} in {@link #stow}. Keys and TTLs stay on the
+ * heap.
  *
- * <p>A short string is read where it is. Any other value comes back when somebody asks for it, and is an object until it
- * is stowed again; as long as it does not change, the copy in the cellar is good and need not be written again.
+ * <p>A short string is read from the off-heap store on each access. Any other value returns to the heap when it is
+ * accessed, and stays an object until it is offloaded again. While it is unmodified, its off-heap copy remains valid
+ * and is not rewritten.
  */
 final class CellarKeys extends Keys {
-    /** A shorter value would take as much room for its ticket. */
+    /** Offloading a shorter value would save too little, because of the handle. */
     private static final int LEAST_BYTES = 64;
-    /** Of so many values that are found together, the half that was not used for longest goes. */
+    /** Sample size for the LRU approximation. The older half of a sample is offloaded. */
     private static final int CANDIDATES = 16;
 
     private static final long[] NONE_READ = {};
 
     private final Cellar cellar;
-    /** Tickets by the numbers of objects that are in the cellar just as they are here. */
+    /** Object ID to handle, for objects that have an identical off-heap copy. */
     private final Long2LongHashMap copies = new Long2LongHashMap(Cellar.NONE);
 
-    /** Of an image: where values were that were objects, of what type, and their tickets. */
+    /** Read from a checkpoint: position, type and handle of each value that was an object. */
     private long[] readObjects = NONE_READ;
 
     private final int[] candidates = new int[CANDIDATES];
@@ -36,7 +37,6 @@ final class CellarKeys extends Keys {
         this.cellar = cellar;
     }
 
-    /** What values take on the heap that could be in the cellar. */
     @Override
     long stowableBytes() {
         return packedBytes + objects.memoryBytes();
@@ -47,7 +47,6 @@ final class CellarKeys extends Keys {
         return awayCount;
     }
 
-    // ---- values that are away
 
     @Override
     Value bring(KeyEntry entry) {
@@ -61,7 +60,7 @@ final class CellarKeys extends Keys {
             text.own();
         }
         if (!entry.isPassing()) {
-            expose(position); // whoever has it may change it
+            expose(position); // the caller may modify the value
             copies.put(comeBack(position, value), ticket);
             awayCount--;
         }
@@ -88,13 +87,12 @@ final class CellarKeys extends Keys {
         return isAway(position) ? ticket(position) : Cellar.NONE;
     }
 
-    /** The bytes in an entry that are worth while to be taken away. */
+    /** Returns the length of an inline value, or 0 if it is not worth offloading. */
     private int stowable(int position) {
         int bytes = packedBytes(position);
         return bytes < LEAST_BYTES ? 0 : bytes;
     }
 
-    // ---- what the others do, and what it means here
 
     @Override
     int add(byte[] buffer, int offset, int length, Value given) {
@@ -147,9 +145,8 @@ final class CellarKeys extends Keys {
         copies.clear();
     }
 
-    // ---- as an image
 
-    /** Has a copy of every value in the cellar that is an object; false when there is no room for them. */
+    /** Writes an off-heap copy of every object that has none. Returns false if the store is full. */
     @Override
     boolean copyObjects() {
         for (int number = 0; number < objects.count(); number++) {
@@ -196,7 +193,6 @@ final class CellarKeys extends Keys {
         readObjects = NONE_READ;
     }
 
-    /** The tickets of all values that are in the cellar only. */
     @Override
     void forEachTicket(LongConsumer visitor) {
         forEachWhile(position -> {
@@ -207,7 +203,6 @@ final class CellarKeys extends Keys {
         });
     }
 
-    // ---- to the cellar
 
     @Override
     boolean stow(long limitBytes) {
@@ -236,7 +231,7 @@ final class CellarKeys extends Keys {
         return true;
     }
 
-    /** Keeps the candidates in the order of their use, what was used last at the end; how many there are. */
+    /** Inserts a candidate in order of last access, oldest first, and returns the new count. */
     private int consider(int count, int position) {
         if (count == CANDIDATES) {
             return count;

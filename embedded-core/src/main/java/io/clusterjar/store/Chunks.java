@@ -4,21 +4,19 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a long string that changes, in chunks: no change copies more than one, and a chunk that was never written to is not there
- * and shows zeros. So a bitmap with one bit far out takes little more than that bit.
+ * The bytes of a long mutable string, stored in chunks so that growth never copies the data. A chunk that was never
+ * written is not allocated and reads as zeros, which keeps sparse bitmaps small.
  */
 final class Chunks {
     private static final int BITS = 16;
-    /** Length of a chunk. */
     static final int BYTES = 1 << BITS;
 
     private static final int MASK = BYTES - 1;
-    private static final byte[] ZEROS = new byte[BYTES]; // never written to
+    private static final byte[] ZEROS = new byte[BYTES]; // never modified
 
     private byte[] @Nullable [] chunks = {};
     private int written;
 
-    /** What it takes, in bytes. */
     long capacityBytes() {
         return (long) written * BYTES + (long) chunks.length * Integer.BYTES;
     }
@@ -34,7 +32,7 @@ final class Chunks {
         }
     }
 
-    /** Makes room up to {@code length}. */
+    /** Extends the capacity to at least {@code length} bytes. */
     void grow(int length) {
         int count = (int) ((length + (long) MASK) >>> BITS);
         if (count > chunks.length) {
@@ -42,7 +40,7 @@ final class Chunks {
         }
     }
 
-    /** Writes over what is there; there must be room. */
+    /** Overwrites a range within the capacity. */
     void write(int at, byte[] source, int offset, int count) {
         int done = 0;
         while (done < count) {
@@ -67,7 +65,7 @@ final class Chunks {
         return chunk;
     }
 
-    /** Visits the bytes from {@code from} to {@code end}, which is not included, until the visit says false. */
+    /** Visits the bytes from {@code from} (inclusive) to {@code end} (exclusive) until the visitor returns false. */
     boolean forEach(int from, int end, StringValue.Visitor visitor) {
         int at = from;
         while (at < end) {

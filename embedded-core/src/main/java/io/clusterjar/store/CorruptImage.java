@@ -1,10 +1,9 @@
 package io.clusterjar.store;
 
-/** What {@link ImageIn} reads is not what {@link ImageOut} has written. */
+/** Thrown when a checkpoint is damaged or does not fit the node that reads it. */
 public final class CorruptImage extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Says what is wrong. */
     public CorruptImage(String message) {
         super(message);
     }

@@ -9,13 +9,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One numbered database of a node: keys, and which of them expire. In cluster mode the keys of each slot are chained as
- * well, so that a slot is counted, listed and emptied without looking at the others.
+ * One numbered database: its keys and their TTLs. In cluster mode the keys of each slot are also linked, so that a slot
+ * can be counted, listed and emptied without a full scan.
  *
- * <p>Nothing here expires by itself, notifies or counts hits: that is the engine's. The node's own thread only.
+ * <p>Expiry, notifications and hit statistics are the engine's responsibility. Used by the node's thread only.
  */
 public final class Database {
-    /** So many keys take more than the caches that are a processor's own. */
+    /** Key count at which the table outgrows the per-core CPU caches. */
     private static final int LARGE = 1 << 15;
 
     private final int index;
@@ -27,17 +27,18 @@ public final class Database {
     private Keys keys;
 
     /**
-     * An empty database.
+     * Creates an empty database.
      *
-     * @param index its number
-     * @param hashSeed the order of its keys follows from it
-     * @param bySlot whether keys are chained by slot
+     * @param hashSeed determines the order of keys
+     * @param bySlot true to link keys by slot
      */
     public Database(int index, long hashSeed, boolean bySlot) {
         this(index, hashSeed, bySlot, new ArrayList<>(), Memory.PLENTY);
     }
 
-    /** One of several, of which {@code unsettled} are those that {@link #settle} has to look at. */
+    /**
+     * Creates a database of a keyspace, whose tables register in {@code pendingInline} when they need {@link #settle}.
+     */
     Database(int index, long hashSeed, boolean bySlot, List<Keys> unsettled, Memory memory) {
         this.index = index;
         this.hashSeed = hashSeed;
@@ -48,7 +49,7 @@ public final class Database {
         keys.makeIn(memory);
     }
 
-    /** An empty one that was made alike. */
+    /** Returns an empty database with the same settings. */
     Database emptyTwin() {
         Database twin = new Database(index, hashSeed, bySlot, unsettled, memory);
         twin.cellar = cellar;
@@ -56,21 +57,21 @@ public final class Database {
         return twin;
     }
 
-    /** Has the keys of {@code twin}, which was made alike, in the place of its own. */
+    /** Replaces the keys with those of {@code other}, which has the same settings and is left empty. */
     void take(Database twin) {
         keys.leave();
         keys = twin.keys;
         twin.keys = twin.noKeys();
     }
 
-    /** The keys that this one has now, whatever it will have later. */
+    /** Returns a view of the current key table that is unaffected by a later flush or swap. */
     Database withSameKeys() {
         Database same = new Database(index, hashSeed, bySlot, unsettled, memory);
         same.keys = keys;
         return same;
     }
 
-    /** Lets values be in {@code cellar} that the heap has no room for; while there are no keys. */
+    /** Enables off-heap storage. The database must be empty. */
     void useCellar(Cellar cellar) {
         this.cellar = cellar;
         keys = noKeys();
@@ -84,12 +85,10 @@ public final class Database {
         return none;
     }
 
-    /** Its number. */
     public int index() {
         return index;
     }
 
-    // ---- as an image
 
     boolean copyObjects() {
         return keys.copyObjects();
@@ -112,58 +111,52 @@ public final class Database {
         keys = read;
     }
 
-    // ---- keys
 
-    /** How many keys, those whose time has come included. */
+    /** Returns the number of keys, including expired keys that are not deleted yet. */
     public int size() {
         return keys.size();
     }
 
-    /** The entry of {@code key}, or null. Without any effect. */
+    /** Returns the entry of a key, or null. Has no side effects. */
     public @Nullable KeyEntry find(byte[] key) {
         return find(key, 0, key.length);
     }
 
     /**
-     * The entry of the key that is a part of {@code buffer}, or null. Without any effect. The buffer must stay as it is
-     * while the entry is in use.
+     * Returns the entry of a key, or null. Has no side effects. The buffer must not change while the entry is in use.
      */
     public @Nullable KeyEntry find(byte[] buffer, int offset, int length) {
         int position = keys.find(buffer, offset, length);
         return position == Buckets.NONE ? null : new KeyEntry(this).turnTo(this, position, buffer, offset, length);
     }
 
-    /** As {@link #find(byte[], int, int)}, but {@code entry} is turned to the key when there is one, and returned. */
+    /** Like {@link #find(byte[], int, int)}, but reuses {@code entry} for the result. */
     public @Nullable KeyEntry find(byte[] buffer, int offset, int length, KeyEntry entry) {
         int position = keys.find(buffer, offset, length);
         return position == Buckets.NONE ? null : entry.turnTo(this, position, buffer, offset, length);
     }
 
-    /** Whether there are so many keys that one of them is mostly far from the processor, and {@link #bringNear} pays. */
+    /** Returns true if lookups usually miss the CPU cache, so that {@link #bringNear} is worthwhile. */
     public boolean isLarge() {
         return keys.size() >= LARGE;
     }
 
     /**
-     * Looks where {@link #find} will look for keys that will be asked for soon, for all at once: the processor waits for
-     * memory once instead of several times for each. Without any effect but that.
-     *
-     * @param count how many of the offsets and lengths count
+     * Loads the first {@code count} keys into the CPU cache together, so that later lookups do not each stall on
+     * memory.
      */
     public void bringNear(byte[] buffer, int[] offsets, int[] lengths, int count) {
         keys.bringNear(buffer, offsets, lengths, count);
     }
 
-    /** Adds a key or replaces its value. A time to live is forgotten unless {@code keepTtl}. */
+    /** Adds a key or replaces its value. The TTL is removed unless {@code keepTtl} is set. */
     public KeyEntry put(byte[] key, Value value, boolean keepTtl) {
         return put(key, 0, key.length, value, keepTtl);
     }
 
     /**
-     * Adds a key that is a part of {@code buffer}, or replaces its value. A time to live is forgotten unless
-     * {@code keepTtl}.
-     *
-     * <p>Short strings are copied; any other value is kept, and changed by whoever changes it.
+     * Adds a key or replaces its value. The TTL is removed unless {@code keepTtl} is set. A short string is copied; any
+     * other value is stored by reference.
      */
     public KeyEntry put(byte[] buffer, int offset, int length, Value value, boolean keepTtl) {
         KeyEntry entry = find(buffer, offset, length);
@@ -183,26 +176,26 @@ public final class Database {
         return keys;
     }
 
-    /** Gives a key another value. Its time to live is forgotten unless {@code keepTtl}. */
+    /** Replaces the value of a key. The TTL is removed unless {@code keepTtl} is set. */
     public void replace(KeyEntry entry, Value value, boolean keepTtl) {
-        keys.store(entry, value); // first, for the entry may move when it gets smaller, and the value may be in a page
+        keys.store(entry, value); // first: removing the TTL may move the entry, and the value may be in a page
         if (!keepTtl) {
             clearExpire(entry);
         }
     }
 
-    /** Adds a key, which is a part of {@code buffer} and not there yet. */
+    /** Adds a key that does not exist yet. */
     public KeyEntry add(byte[] buffer, int offset, int length, Value value) {
         int position = keys.add(buffer, offset, length, value);
         return new KeyEntry(this).turnTo(this, position, buffer, offset, length);
     }
 
-    /** Removes a key; whether it was there. */
+    /** Removes a key. Returns true if it existed. */
     public boolean remove(byte[] key) {
         return remove(key, 0, key.length);
     }
 
-    /** Removes the key that is a part of {@code buffer}; whether it was there. */
+    /** Removes a key. Returns true if it existed. */
     public boolean remove(byte[] buffer, int offset, int length) {
         KeyEntry entry = find(buffer, offset, length);
         if (entry != null) {
@@ -211,18 +204,18 @@ public final class Database {
         return entry != null;
     }
 
-    /** Removes an entry of this database, of which only the key is good afterwards. */
+    /** Removes a key. Afterwards only {@link KeyEntry#key()} may be called on the entry. */
     public void remove(KeyEntry entry) {
         keys.remove(entry);
     }
 
-    /** Forgets all keys at once; their number does not matter. */
+    /** Removes all keys by replacing the table. */
     public void clear() {
         keys.leave();
         keys = noKeys();
     }
 
-    /** Exchanges all keys with {@code other}, which was made alike; both keep their numbers. */
+    /** Swaps all keys with {@code other}, as {@code SWAPDB} does. */
     public void swapContent(Database other) {
         if (bySlot || other.bySlot) {
             throw new IllegalArgumentException("databases cannot be swapped in cluster mode");
@@ -236,7 +229,7 @@ public final class Database {
         keys = others;
     }
 
-    /** Adds copies of all keys to {@code other}, which has none. */
+    /** Copies all keys into {@code other}, which must be empty. */
     void copyTo(Database other) {
         other.expand(size());
         forEachWhile(entry -> {
@@ -250,7 +243,7 @@ public final class Database {
         });
     }
 
-    /** Any key, all about equally likely; null when there is none. */
+    /** Returns a roughly uniform random key, or null if the database is empty. */
     public @Nullable KeyEntry random(RandomSource random) {
         int position = keys.random(random);
         return position == Buckets.NONE ? null : entry(position);
@@ -266,35 +259,34 @@ public final class Database {
         return TableScan.page(keys, cursor, count, position -> visitor.accept(entry(position)));
     }
 
-    /** Every key until the visit says false; whether it never did. The database must not be changed meanwhile. */
+    /** Visits every key, and returns false if the visitor stopped early. The visitor must not modify the database. */
     public boolean forEachWhile(Predicate<? super KeyEntry> visitor) {
         return keys.forEachWhile(position -> visitor.test(entry(position)));
     }
 
-    /** Makes room for {@code count} keys when there is none yet. */
+    /** Sizes an empty database for {@code count} keys. */
     public void expand(int count) {
         keys.expand(count);
     }
 
     /**
-     * Moves up to {@code steps} keys so that all take less room, for the engine's idle time between commands: no entry
-     * that was found before is good afterwards.
+     * Moves up to {@code steps} keys to release memory. Call only between commands: it invalidates all entries.
      *
-     * @return whether there is more to move
+     * @return true if more work remains
      */
     public boolean tidy(int steps) {
         return keys.tidy(steps);
     }
 
     /**
-     * Puts small collections that were made or changed beside their keys: to be called between commands, for no value
-     * that was found before is good afterwards.
+     * Moves new or modified small collections into their entries. Call only between commands: it invalidates all
+     * values.
      */
     public void settle() {
         keys.settle();
     }
 
-    /** What keys and values take in this JVM, in bytes: right to some percent, and told at once. */
+    /** Returns the heap use of keys and values in constant time, accurate to a few percent. */
     public long memoryBytes() {
         return keys.memoryBytes();
     }
@@ -327,29 +319,28 @@ public final class Database {
         return bySlot ? (long) size() * RedisSizes.SLOT_LINKS : 0;
     }
 
-    /** Says that the value of a key was changed in place, so that {@link #memoryBytes()} is right again. */
+    /** Updates {@link #memoryBytes()} after a value was modified in place. */
     public void weigh(KeyEntry entry) {
         keys.weigh(entry);
     }
 
-    /** How many buckets hold how many keys, for {@code DEBUG HTSTATS}; over 49 count as 49. */
+    /** Returns a histogram of keys per bucket, capped at 49, for {@code DEBUG HTSTATS}. */
     public int[] chains() {
         return keys.chains();
     }
 
-    // ---- time to live
 
-    /** How many keys expire. */
+    /** Returns the number of keys with a TTL. */
     public int expiresCount() {
         return keys.expiringCount();
     }
 
-    /** Sets when a key expires, wall time in milliseconds. */
+    /** Sets the expiry time of a key, in Unix milliseconds. */
     public void setExpire(KeyEntry entry, long expireAtMs) {
         keys.expireAt(entry, expireAtMs);
     }
 
-    /** Lets a key live for ever; whether it would have expired. */
+    /** Removes the TTL of a key. Returns true if it had one. */
     public boolean clearExpire(KeyEntry entry) {
         boolean expires = keys.expires(entry.position);
         if (expires) {
@@ -359,23 +350,19 @@ public final class Database {
     }
 
     /**
-     * The key at {@code i} among those that expire, in no particular order, for the cycle that looks for expired ones.
-     * Removing it puts the last one into its place.
-     *
-     * @param i 0 to {@link #expiresCount()} - 1
+     * Returns key {@code i} of the {@link #expiresCount()} keys with a TTL, for the active expiry cycle. The order is
+     * arbitrary. Removing a key moves the last one to its index.
      */
     public KeyEntry expiring(int i) {
         return entry(keys.expiring(i));
     }
 
-    /** Any key that expires; null when none does. */
+    /** Returns a random key with a TTL, or null if there is none. */
     public @Nullable KeyEntry randomExpiring(RandomSource random) {
         return expiresCount() == 0 ? null : expiring(random.nextInt(expiresCount()));
     }
 
-    /**
-     * The mean time to live of the keys that expire, estimated from some of them, in milliseconds; 0 when none does.
-     */
+    /** Estimates the average TTL from a sample. Returns 0 if no key has a TTL. */
     public long averageTtlMs(long nowMs) {
         int sample = Math.min(expiresCount(), 20);
         long sum = 0;
@@ -386,14 +373,13 @@ public final class Database {
         return sample == 0 ? 0 : sum / sample;
     }
 
-    // ---- slots
 
-    /** How many keys {@code slot} holds; only when keys are chained by slot. */
+    /** Returns the number of keys in a slot. Always 0 unless keys are linked by slot. */
     public int countInSlot(int slot) {
         return keys.countInSlot(slot);
     }
 
-    /** Up to {@code max} keys of {@code slot}, those added last first. */
+    /** Returns up to {@code max} keys of a slot, newest first. */
     public List<byte[]> keysInSlot(int slot, int max) {
         List<byte[]> found = new ArrayList<>(Math.min(Math.max(max, 0), countInSlot(slot)));
         for (int at = keys.firstInSlot(slot); at != Buckets.NONE && found.size() < max; at = keys.nextInSlot(at)) {

@@ -6,8 +6,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The digest of a data set, bit for bit that of {@code DEBUG DIGEST}: equal for equal data, whatever its encoding and
- * the order of its keys. What has an order is mixed in (SHA1 after XOR), what has none is only XORed.
+ * Computes the digest of {@code DEBUG DIGEST}, bit for bit as Redis does. The result is independent of encodings and
+ * key order: ordered data is mixed in (XOR, then SHA-1), and unordered data is only XORed.
  */
 public final class Digest {
     private static final int LENGTH = 20;
@@ -15,7 +15,6 @@ public final class Digest {
 
     private final MessageDigest sha1;
 
-    /** A digest of nothing yet. */
     public Digest() {
         try {
             sha1 = MessageDigest.getInstance("SHA-1");
@@ -24,7 +23,7 @@ public final class Digest {
         }
     }
 
-    /** The digest of all databases as 40 hexadecimal digits. */
+    /** Returns the digest of all databases as 40 hexadecimal digits. */
     public String of(Keyspace keys) {
         byte[] all = new byte[LENGTH];
         for (int i = 0; i < keys.count(); i++) {
@@ -44,14 +43,14 @@ public final class Digest {
         return Bytes.hex(all);
     }
 
-    /** The digest of one value and whether it expires, its key aside, as 40 hexadecimal digits. */
+    /** Returns the digest of a value and the presence of a TTL, without the key, as 40 hexadecimal digits. */
     public String of(KeyEntry entry) {
         byte[] digest = new byte[LENGTH];
         entry(digest, entry);
         return Bytes.hex(digest);
     }
 
-    /** The digest of what is not there. */
+    /** Returns the digest of a missing key. */
     public static String nothing() {
         return "0".repeat(2 * LENGTH);
     }
@@ -72,7 +71,7 @@ public final class Digest {
                     sha1.update(buffer, offset, length);
                     return true;
                 });
-                mix(digest, Bytes.EMPTY); // behind all that it was told before
+                mix(digest, Bytes.EMPTY); // completes the pending SHA-1 input
             }
             case LIST -> {
                 mix(digest, number(1));
@@ -116,7 +115,7 @@ public final class Digest {
         }
     }
 
-    /** Entries only: groups are not part of it. */
+    /** Digests the entries only. Consumer groups are not included. */
     private void stream(byte[] digest, StreamValue stream) {
         StreamCursor cursor = stream.cursor(StreamId.MIN, StreamId.MAX, false);
         while (cursor.next()) {
@@ -128,7 +127,7 @@ public final class Digest {
         }
     }
 
-    /** In the order of the network, as the original has it. */
+    /** Encodes in network byte order, as Redis does. */
     private static byte[] number(int value) {
         return new byte[] {(byte) (value >>> 24), (byte) (value >>> 16), (byte) (value >>> 8), (byte) value};
     }

@@ -4,16 +4,10 @@ import io.clusterjar.config.ConfigKey;
 import io.clusterjar.config.ServerConfig;
 
 /**
- * Up to which sizes values keep their compact encodings. Named as the parameters of {@code CONFIG}.
+ * The size limits of the compact encodings. Each component is named after its {@code CONFIG} parameter, and value
+ * limits are in bytes.
  *
- * @param hashMaxListpackEntries most fields of a hash in a listpack
- * @param hashMaxListpackValue longest field or value in it, bytes
- * @param setMaxIntsetEntries most members of a set of integers
- * @param setMaxListpackEntries most members of a set in a listpack
- * @param setMaxListpackValue longest member in it, bytes
- * @param zsetMaxListpackEntries most members of a sorted set in a listpack
- * @param zsetMaxListpackValue longest member in it, bytes
- * @param listMaxListpackSize size of a list's nodes: entries when positive, -1 to -5 for 4, 8, 16, 32, 64 KiB
+ * @param listMaxListpackSize entries per list node if positive; -1 to -5 for 4, 8, 16, 32 or 64 KiB
  */
 public record EncodingLimits(
         int hashMaxListpackEntries,
@@ -24,10 +18,9 @@ public record EncodingLimits(
         int zsetMaxListpackEntries,
         int zsetMaxListpackValue,
         int listMaxListpackSize) {
-    /** What Redis 7.2 does unless told otherwise. */
+    /** The defaults of Redis 7.2. */
     public static final EncodingLimits DEFAULT = new EncodingLimits(512, 64, 512, 128, 64, 128, 64, -2);
 
-    /** What the parameters of a node say. */
     public static EncodingLimits of(ServerConfig config) {
         return new EncodingLimits(
                 config.integer(ConfigKey.HASH_MAX_LISTPACK_ENTRIES),

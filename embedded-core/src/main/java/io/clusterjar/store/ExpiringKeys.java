@@ -3,12 +3,12 @@ package io.clusterjar.store;
 import io.clusterjar.base.Bytes;
 
 /**
- * Keys of which some expire. When, stands behind the value; and all of those are listed, so that any of them can be
- * drawn.
+ * The TTL layer of the key table. The expiry time follows the value, and a list of all keys with a TTL allows random
+ * sampling.
  *
  * <pre>
  *   tail:    0            8                      12
- *            | expires at | index in expiring    |                   only when the key expires
+ *            | expires at | index in expiring    |                   only for a key with a TTL
  * </pre>
  */
 abstract class ExpiringKeys extends SlottedKeys {
@@ -21,10 +21,10 @@ abstract class ExpiringKeys extends SlottedKeys {
         super(hashSeed, bySlot, TAIL_BYTES);
     }
 
-    /** The time to live of a key is about to change. */
+    /** Called before the TTL of a key changes. */
     abstract void changing(int position);
 
-    /** How many bytes the value of a key takes in its entry. */
+    /** Returns the number of bytes that the value occupies in its entry. */
     abstract int valueBytes(int position);
 
     @Override
@@ -55,12 +55,10 @@ abstract class ExpiringKeys extends SlottedKeys {
         expiring.read(in);
     }
 
-    /** How many keys expire. */
     final int expiringCount() {
         return expiring.size();
     }
 
-    /** Key {@code i} of those that expire. */
     final int expiring(int i) {
         return expiring.get(i);
     }
@@ -77,7 +75,7 @@ abstract class ExpiringKeys extends SlottedKeys {
         int position = entry.position;
         changing(position);
         if (!expires(position)) {
-            expiring.reserve(); // first, for memory may run out
+            expiring.reserve(); // first, because allocation may fail
             position = resize(position, valueBytes(position), true);
             entry.position = position;
             Bytes.putIntLe(page(position), tailOffset(position) + INDEX_AT, expiring.size());
@@ -89,7 +87,8 @@ abstract class ExpiringKeys extends SlottedKeys {
     final void expireNever(KeyEntry entry) {
         changing(entry.position);
         int index = expiringIndex(entry.position);
-        entry.position = resize(entry.position, valueBytes(entry.position), false); // first, for memory may run out
+        // first, because allocation may fail
+        entry.position = resize(entry.position, valueBytes(entry.position), false);
         leaveExpiring(index);
     }
 

@@ -2,7 +2,7 @@ package io.clusterjar.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a large hash, each with its value behind it, as {@link Texts} are. */
+/** The table of a large hash. Each field is followed by its value in the format of {@link Texts}. */
 final class Fields extends PackedTable {
     /** The memory that Redis would use for the value strings. */
     private long redisValueBytes;
@@ -11,7 +11,6 @@ final class Fields extends PackedTable {
         super(0, 0, 0);
     }
 
-    /** The value of a field, or null. */
     @Nullable
     Slice get(byte[] buffer, int offset, int length) {
         int position = find(buffer, offset, length);
@@ -28,7 +27,7 @@ final class Fields extends PackedTable {
         return new Slice(page, Texts.begin(page, at), Texts.length(page, at));
     }
 
-    /** Sets the value of a field; whether the field is new. */
+    /** Sets the value of a field. Returns true if the field is new. */
     boolean set(byte[] fields, int offset, int length, byte[] values, int valueOffset, int valueLength) {
         int position = find(fields, offset, length);
         if (position == NONE) {
@@ -43,7 +42,7 @@ final class Fields extends PackedTable {
         return false;
     }
 
-    /** Adds a field that is not there yet. */
+    /** Adds a field that does not exist yet. */
     void add(byte[] fields, int offset, int length, byte[] values, int valueOffset, int valueLength) {
         int position = add(fields, offset, length, Texts.room(valueLength));
         redisValueBytes += RedisSizes.text(valueLength);

@@ -3,12 +3,12 @@ package io.clusterjar.store;
 import io.clusterjar.base.Bytes;
 
 /**
- * A {@link Listpack} in fewer bytes, for one that is seldom looked at: what all of its strings begin with stands there once, and
- * the lengths that are read backwards are left out.
+ * An immutable, prefix-compressed {@link Listpack} for list nodes that are rarely read. The common prefix of its
+ * strings is stored once, and back lengths are omitted.
  *
  * <pre>
- *   the listpack's total bytes (4, LE) | its count (2, LE) | length of the beginning (1) | beginning | entry ...
- *   entry: as in a listpack, without its length at the end, and without the beginning if it is a string
+ *   listpack total bytes (4, LE) | count (2, LE) | prefix length (1) | prefix | entry ...
+ *   entry: as in a listpack, without the back length, and without the prefix if it is a string
  * </pre>
  */
 final class FoldedPack implements ListNode.Pack {
@@ -17,7 +17,7 @@ final class FoldedPack implements ListNode.Pack {
     private static final int HEADER_BYTES = 7;
     private static final int PACK_HEADER_BYTES = 6;
     private static final int MAX_BEGINNING_BYTES = 255;
-    /** Fewer are not worth it, and one alone may be as long as a string can be. */
+    /** Fewer entries save too little, and a single entry may be a string of maximum length. */
     private static final int MIN_COUNT = 8;
 
     private static final int MAX_COUNT = 65534;
@@ -25,12 +25,10 @@ final class FoldedPack implements ListNode.Pack {
 
     private final byte[] bytes;
 
-    /** Folds a listpack, which stays what it is. */
     FoldedPack(Listpack pack) {
         bytes = fold(pack);
     }
 
-    /** Whether it makes sense to fold it. */
     static boolean isWorth(Listpack pack) {
         return pack.count() >= MIN_COUNT && pack.count() <= MAX_COUNT;
     }
@@ -73,7 +71,7 @@ final class FoldedPack implements ListNode.Pack {
         return to;
     }
 
-    /** How many bytes all strings from that at {@code string} on have in common with it. */
+    /** Returns the length of the common prefix of all strings from position {@code string} on. */
     private static int beginning(byte[] bytes, int string, int end) {
         int model = ListpackEntry.stringOffset(bytes, string);
         int common = Math.min(MAX_BEGINNING_BYTES, ListpackEntry.stringLength(bytes, string));
@@ -100,18 +98,16 @@ final class FoldedPack implements ListNode.Pack {
         return Bytes.shortLe(bytes, COUNT_AT);
     }
 
-    /** How long the listpack is. */
+    /** Returns the uncompressed length. */
     @Override
     public int lengthBytes() {
         return Bytes.intLe(bytes, 0);
     }
 
-    /** How many bytes it takes itself. */
     int foldedBytes() {
         return bytes.length;
     }
 
-    /** The listpack, as it was. */
     Listpack unfold() {
         byte[] folded = bytes;
         byte[] to = new byte[lengthBytes()];

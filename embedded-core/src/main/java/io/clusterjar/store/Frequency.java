@@ -3,16 +3,16 @@ package io.clusterjar.store;
 import io.clusterjar.time.RandomSource;
 
 /**
- * How often a key is used, as Redis notes it under an LFU policy in {@link KeyEntry#access()}: a counter from 0 to 255
- * that grows the more rarely the greater it is, and the minute when it was looked at last, since when it falls again
- * (<a href="https://redis.io/docs/latest/develop/reference/eviction/">Key eviction</a>).
+ * The LFU state that {@link KeyEntry#access()} holds under an LFU policy, as in Redis: a logarithmic counter from 0 to
+ * 255, and the minute of its last update, from which it decays (<a
+ * href="https://redis.io/docs/latest/develop/reference/eviction/">Key eviction</a>).
  *
  * <pre>
  *   | minute, 16 bits | counter, 8 bits |
  * </pre>
  */
 public final class Frequency {
-    /** The counter of a new key, so that it is not the first to go. */
+    /** The counter of a new key, which protects it from immediate eviction ({@code LFU_INIT_VAL}). */
     public static final int FIRST = 5;
 
     private static final int MAX = 255;
@@ -22,20 +22,20 @@ public final class Frequency {
 
     private Frequency() {}
 
-    /** The note of a counter, 0 to 255, that holds now. */
+    /** Combines a counter from 0 to 255 with the current minute. */
     public static int note(int counter, long nowMs) {
         return minute(nowMs) << MINUTE_SHIFT | counter;
     }
 
-    /** Whether that is a note of this kind, and not the second of the last use, which has more bits since 1970. */
+    /** Returns true for an LFU state, and false for an LRU time in Unix seconds, which needs more bits. */
     public static boolean isNote(int access) {
         return access >>> MINUTE_SHIFT + Short.SIZE == 0;
     }
 
     /**
-     * The counter of a note as it holds now.
+     * Returns the counter after decay.
      *
-     * @param decayMinutes {@code lfu-decay-time}: after how many minutes it falls by one; 0 when it never does
+     * @param decayMinutes {@code lfu-decay-time}: minutes per decrement, or 0 for no decay
      */
     public static int counter(int note, long nowMs, int decayMinutes) {
         int counter = note & MAX;
@@ -49,10 +49,9 @@ public final class Frequency {
     }
 
     /**
-     * The note after one more use.
+     * Returns the state after one more access.
      *
-     * @param decayMinutes as for {@link #counter}
-     * @param logFactor {@code lfu-log-factor}: the greater, the more uses it takes to count higher; 0 counts every one
+     * @param logFactor {@code lfu-log-factor}: a larger factor needs more accesses per increment; 0 counts every access
      */
     public static int used(int note, long nowMs, int decayMinutes, int logFactor, RandomSource random) {
         int counter = counter(note, nowMs, decayMinutes);

@@ -6,10 +6,10 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash: fields, each with a value. Small ones are a {@link Listpack} of fields and values in the order of their
- * arrival, larger ones a table. A table never becomes a listpack again, as in Redis.
+ * A hash. A small one is a {@link Listpack} of fields and values in insertion order, and a large one is a table. As in
+ * Redis, a table never becomes a listpack again.
  *
- * <p>Which of the two it is, the commands decide, for they know the limits: {@link #toTable()}.
+ * <p>Commands check the encoding limits and call {@link #toTable()}.
  */
 public final class HashValue extends Value {
     private static final int OBJECT_BYTES = 24;
@@ -17,12 +17,11 @@ public final class HashValue extends Value {
     private @Nullable Listpack pack;
     private @Nullable Fields table;
 
-    /** An empty hash in a listpack. */
     public HashValue() {
         this(new Listpack());
     }
 
-    /** The hash that {@code pack} is, fields and values in turn; kept, not copied. */
+    /** Wraps a listpack of alternating fields and values without copying it. */
     public HashValue(Listpack pack) {
         this.pack = pack;
     }
@@ -37,31 +36,30 @@ public final class HashValue extends Value {
         return pack != null ? "listpack" : "hashtable";
     }
 
-    /** The listpack, null when it is a table; for reading. */
+    /** Returns the listpack for reading, or null if the hash is a table. */
     public @Nullable Listpack listpack() {
         return pack;
     }
 
-    /** How many fields. */
     public int size() {
         return pack != null ? pack.count() / 2 : tableOrFail().size();
     }
 
-    /** Whether bytes of this length, added to the listpack, would make it too large for any limit. */
+    /** Returns true if adding this many bytes would exceed the maximum size of a listpack. */
     public boolean wouldBurst(int moreBytes) {
         return pack != null && !pack.takes(moreBytes);
     }
 
-    // ---- one field
 
-    /** Whether there is such a field. */
     public boolean contains(byte[] buffer, int offset, int length) {
         return pack != null
                 ? fieldAt(pack, buffer, offset, length) != Listpack.NONE
                 : tableOrFail().find(buffer, offset, length) != Buckets.NONE;
     }
 
-    /** Where the value of a field is in {@link #listpack()}, or {@link Listpack#NONE}; only when it is one. */
+    /**
+     * Returns the position of a field's value in {@link #listpack()}, or {@link Listpack#NONE}. Listpack encoding only.
+     */
     public int valueAt(byte[] buffer, int offset, int length) {
         Listpack list = pack;
         if (list == null) {
@@ -71,12 +69,12 @@ public final class HashValue extends Value {
         return field == Listpack.NONE ? Listpack.NONE : list.next(field);
     }
 
-    /** The value of a field where it lies, or null; only when it is no listpack. */
+    /** Returns a view of a field's value, or null. Table encoding only. */
     public @Nullable Slice slice(byte[] buffer, int offset, int length) {
         return tableOrFail().get(buffer, offset, length);
     }
 
-    /** The value of a field, or null; not to be changed. */
+    /** Returns the value of a field, or null. */
     public byte @Nullable [] get(byte[] buffer, int offset, int length) {
         if (pack != null) {
             int at = valueAt(buffer, offset, length);
@@ -86,12 +84,12 @@ public final class HashValue extends Value {
         return value == null ? null : value.toBytes();
     }
 
-    /** The value of a field, or null; not to be changed. */
+    /** Returns the value of a field, or null. */
     public byte @Nullable [] get(byte[] field) {
         return get(field, 0, field.length);
     }
 
-    /** Sets the value of a field; whether the field is new. All bytes are copied. */
+    /** Sets a field to a copy of the value. Returns true if the field is new. */
     public boolean set(byte[] fields, int offset, int length, byte[] values, int valueOffset, int valueLength) {
         edit();
         Listpack list = pack;
@@ -108,12 +106,12 @@ public final class HashValue extends Value {
         return false;
     }
 
-    /** Sets the value of a field; whether the field is new. */
+    /** Sets the value of a field. Returns true if the field is new. */
     public boolean set(byte[] field, byte[] value) {
         return set(field, 0, field.length, value, 0, value.length);
     }
 
-    /** Removes a field; whether it was there. */
+    /** Removes a field. Returns true if it existed. */
     public boolean remove(byte[] buffer, int offset, int length) {
         edit();
         Listpack list = pack;
@@ -132,9 +130,8 @@ public final class HashValue extends Value {
         return list.find(list.first(), buffer, offset, length, 1);
     }
 
-    // ---- all fields
 
-    /** Every field with its value until the visit says false; whether it never did. Not to be changed meanwhile. */
+    /** Visits every field, and returns false if the visitor stopped early. The visitor must not modify the hash. */
     public boolean forEachWhile(BiPredicate<byte[], byte[]> visitor) {
         Listpack list = pack;
         if (list == null) {
@@ -151,7 +148,7 @@ public final class HashValue extends Value {
         return true;
     }
 
-    /** As {@link #forEachWhile}, but what is in a table is shown where it lies: values may be long. */
+    /** Like {@link #forEachWhile}, but does not copy the fields and values of a table, which may be long. */
     public boolean showWhile(BiPredicate<Slice, Slice> visitor) {
         if (pack != null) {
             return forEachWhile((field, value) -> visitor.test(new Slice(field), new Slice(value)));
@@ -160,10 +157,10 @@ public final class HashValue extends Value {
         return fields.forEachWhile(at -> visitor.test(fields.name(at), fields.value(at)));
     }
 
-    /** A field, not to be changed, with its value where it lies. */
+    /** A field name with a view of its value. */
     public record Field(byte[] name, Slice value) {}
 
-    /** Any field with its value, all about equally likely. There must be one. */
+    /** Returns a roughly uniform random field. The hash must not be empty. */
     public Field random(RandomSource random) {
         Listpack list = pack;
         if (list != null) {
@@ -196,14 +193,13 @@ public final class HashValue extends Value {
         return 0;
     }
 
-    /** How many buckets of the table hold how many fields; null when it is a listpack. */
+    /** Returns a histogram of fields per bucket, or null for a listpack. */
     public int @Nullable [] chains() {
         return table == null ? null : table.chains();
     }
 
-    // ---- encodings
 
-    /** Becomes a table for good, if it is none. */
+    /** Converts the hash to a table, unless it is one. */
     public void toTable() {
         if (pack == null) {
             return;

@@ -12,16 +12,15 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * Reads what {@link ImageOut} has written, in the same order. What is read can be trusted only after {@link #end}, and
- * blocks are not there before. One thread at a time; at the end there may be another that helps.
+ * Reads the output of {@link ImageOut} in the order in which it was written. Blocks are delivered, and the checksum is
+ * verified, only in {@link #end}, which may use a second thread. Not thread-safe.
  */
 public final class ImageIn {
-    /** Where the bytes come from. One thread at a time. */
+    /** A sequential source of bytes. Not thread-safe. */
     public interface Origin {
-        /** Reads some bytes, one at least; how many, or -1 when all were read. */
+        /** Reads at least one byte and returns the count, or -1 at the end. */
         int read(byte[] into, int offset, int length);
 
-        /** Leaves out the next {@code bytes}. */
         void skip(long bytes);
     }
 
@@ -33,16 +32,15 @@ public final class ImageIn {
     private final byte[] head;
     private int headAt = Long.BYTES;
     private final List<Block> blocks = new ArrayList<>();
-    /** Where the next one begins. */
+    /** Offset of the next block. */
     private long blockAt;
-    /** Where the last one has to end. */
+    /** Offset at which the last block must end. */
     private final long endAt;
 
     /**
-     * Reads the same bytes from two origins, of which the second may be used by another thread.
+     * Creates a reader over two inputs with identical content. Another thread may use the second.
      *
-     * @param lengthBytes how many they are
-     * @param memory where the arrays are made
+     * @param memory runs the tasks that allocate and fill the arrays
      */
     public ImageIn(Origin first, Origin second, long lengthBytes, Memory memory) {
         this.first = new Part(first);
@@ -59,7 +57,6 @@ public final class ImageIn {
         blockAt = headBytes;
     }
 
-    /** Reads a number. */
     public long number() {
         return Bytes.longLe(head, take(Long.BYTES));
     }
@@ -72,7 +69,7 @@ public final class ImageIn {
         return headAt - bytes;
     }
 
-    /** Reads a number that is a count or an index. */
+    /** Reads a count or an index. */
     public int count() {
         long value = number();
         if (value < 0 || value > Integer.MAX_VALUE) {
@@ -81,7 +78,7 @@ public final class ImageIn {
         return (int) value;
     }
 
-    /** Reads how many numbers follow at least: never more than there are. */
+    /** Reads the length of a list of numbers and checks that the header can contain it. */
     int length() {
         int length = count();
         if (length > (head.length - headAt) / Long.BYTES) {
@@ -90,14 +87,14 @@ public final class ImageIn {
         return length;
     }
 
-    /** Reads a few bytes. */
+    /** Reads a short byte string from the header. */
     public byte[] bytes() {
         int length = count();
         int at = take(length);
         return Arrays.copyOfRange(head, at, at + length);
     }
 
-    // ---- blocks, which are given at the end, by any thread
+    // ---- blocks: consumers are called during end(), on any thread
 
     void byteBlock(Consumer<byte[]> taker) {
         int length = count();
@@ -123,9 +120,9 @@ public final class ImageIn {
     }
 
     /**
-     * Reads the blocks: all is there then.
+     * Reads all blocks and verifies the checksum.
      *
-     * @throws CorruptImage when there is more, or the checksum is wrong
+     * @throws CorruptImage if there is trailing data or the checksum is wrong
      */
     public void end() {
         if (headAt != head.length || blockAt != endAt) {
@@ -151,7 +148,7 @@ public final class ImageIn {
         return crc.getValue();
     }
 
-    /** Reads those blocks that nobody else reads. */
+    /** Claims and reads blocks until none is left. */
     private void readBlocks(Part part, AtomicInteger next, long[] sums) {
         for (int i; (i = next.getAndIncrement()) < sums.length; ) {
             Block block = blocks.get(i);
@@ -162,7 +159,7 @@ public final class ImageIn {
         }
     }
 
-    /** What one thread reads, from the beginning on. */
+    /** The input, buffer and checksum of one reading thread. */
     private static final class Part {
         private final Origin origin;
         private final ByteBuffer buffer =

@@ -11,20 +11,20 @@ import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 
 /**
- * Writes a key space as it lies in memory, array by array, so that it is read again without a look at single keys. One
- * thread at a time.
+ * Writes the raw arrays of a keyspace, so that they can be loaded without processing individual keys. Not thread-safe.
  *
- * <p>A head comes first, of numbers: how long it is, and among other things how long the arrays are. They follow, each a block
- * of its own, so that several threads can read them. The end is a checksum of the checksums of head and blocks.
+ * <p>The file starts with a header of numbers, including its own length and the length of each array. Each array
+ * follows as a separate block, so that several threads can read them. The file ends with a checksum over the checksums
+ * of the header and the blocks.
  */
 public final class ImageOut {
     static final int BUFFER_BYTES = 64 * 1024;
     private static final int FIRST_HEAD_BYTES = 1024;
 
-    /** Takes bytes as they are made. */
+    /** Receives the output. */
     @FunctionalInterface
     public interface Sink {
-        /** Takes some bytes; the array is used again after the call. */
+        /** Writes bytes. The caller reuses the array afterwards. */
         void write(byte[] bytes, int offset, int length);
     }
 
@@ -36,25 +36,25 @@ public final class ImageOut {
     private byte[] head = new byte[FIRST_HEAD_BYTES];
     private int headBytes = Long.BYTES;
 
-    /** Writes to {@code sink}, most of it at the {@link #end}. */
+    /** Creates a writer. Nothing reaches the sink before {@link #end}. */
     public ImageOut(Sink sink) {
         this.sink = sink;
     }
 
-    /** Writes a number. */
+    /** Adds a number to the header. */
     public void number(long value) {
         int at = room(Long.BYTES);
         Bytes.putLongLe(head, at, value);
     }
 
-    /** Writes a few bytes with their length. */
+    /** Adds a short, length-prefixed byte string to the header. */
     public void bytes(byte[] bytes) {
         number(bytes.length);
         int at = room(bytes.length);
         System.arraycopy(bytes, 0, head, at, bytes.length);
     }
 
-    /** Where there is room for so many bytes in {@link #head}, which may be another now. */
+    /** Reserves space in {@link #head}, which may be reallocated, and returns its offset. */
     private int room(int bytes) {
         int at = headBytes;
         headBytes = Math.addExact(at, bytes);
@@ -64,7 +64,7 @@ public final class ImageOut {
         return at;
     }
 
-    // ---- blocks, which are to stay as they are up to the end
+    // ---- blocks: the arrays must not change before end()
 
     void block(byte[] values) {
         number(values.length);
@@ -95,7 +95,7 @@ public final class ImageOut {
         });
     }
 
-    /** A block of as many numbers as {@code values} gives. */
+    /** Adds a block of the {@code length} numbers that {@code values} produces. */
     void block(int length, Consumer<LongConsumer> values) {
         number(length);
         blocks.add(() -> {
@@ -124,7 +124,7 @@ public final class ImageOut {
         crc.reset();
     }
 
-    /** Writes the blocks, and the checksum. */
+    /** Writes the header, the blocks and the checksum. */
     public void end() {
         Bytes.putLongLe(head, 0, headBytes);
         send(head, headBytes);

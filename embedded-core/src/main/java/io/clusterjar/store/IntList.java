@@ -2,7 +2,7 @@ package io.clusterjar.store;
 
 import java.util.Arrays;
 
-/** A list of integers in arrays of equal length, so that it grows without a copy of all. */
+/** A list of ints in fixed-size segments, so that growth never copies all elements. */
 final class IntList {
     private static final int BITS = 12;
     private static final int MASK = (1 << BITS) - 1;
@@ -11,28 +11,24 @@ final class IntList {
     private int[][] segments = {};
     private int size;
 
-    /** How many integers. */
     int size() {
         return size;
     }
 
-    /** The integer at {@code index}, 0 to {@link #size()} - 1. */
     int get(int index) {
         return segments[index >>> BITS][index & MASK];
     }
 
-    /** Puts another integer at {@code index}. */
     void set(int index, int value) {
         segments[index >>> BITS][index & MASK] = value;
     }
 
-    /** Adds an integer at the end. */
     void add(int value) {
         reserve();
         set(size++, value);
     }
 
-    /** Makes sure that the next {@link #add} needs no memory. */
+    /** Ensures that the next {@link #add} does not allocate. */
     void reserve() {
         int segment = size >>> BITS;
         if (segment >= segments.length) {
@@ -63,10 +59,9 @@ final class IntList {
         }
     }
 
-    /** Removes the last integer: it. */
     int removeLast() {
         int value = get(--size);
-        int spare = (size >>> BITS) + 1; // one is kept, so that adding and removing in turn costs nothing
+        int spare = (size >>> BITS) + 1; // keep one spare segment, so that alternating add and remove does not allocate
         if ((size & MASK) == 0 && spare < segments.length) {
             segments[spare] = NOTHING;
         }

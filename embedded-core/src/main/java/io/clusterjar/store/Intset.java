@@ -4,23 +4,21 @@ import io.clusterjar.base.Bytes;
 import java.util.Arrays;
 
 /**
- * A sorted set of integers of 2, 4 or 8 bytes each, in the very format of Redis' {@code intset.c}: width (4, LE), count
- * (4, LE), the integers (LE, ascending). It widens when an integer asks for it and never narrows. One thread at a time.
+ * A sorted set of 2-, 4- or 8-byte integers in the format of Redis' {@code intset.c}: width (4, LE), count (4, LE),
+ * integers (LE, ascending). The width grows as needed and never shrinks. Not thread-safe.
  */
 public final class Intset {
     private static final int HEADER = 8;
 
     private byte[] bytes;
-    private int start; // 0, unless it is in a page: then it is for reading only
+    private int start; // 0, except in a read-only view of a page
     private int width;
     private int size;
 
-    /** What it takes in this JVM, in bytes. */
     int memoryBytes() {
         return 2 * HEADER + 24 + bytes.length;
     }
 
-    /** An empty set. */
     public Intset() {
         bytes = new byte[HEADER + 16];
         width = 2;
@@ -34,9 +32,9 @@ public final class Intset {
     }
 
     /**
-     * The set that {@code bytes} are, which are kept.
+     * Validates and wraps an encoded intset without copying it.
      *
-     * @throws CorruptEncoding when they are none
+     * @throws CorruptEncoding if the bytes are malformed
      */
     public static Intset wrap(byte[] bytes) {
         if (bytes.length < HEADER) {
@@ -59,24 +57,21 @@ public final class Intset {
         return set;
     }
 
-    /** The set that begins at {@code start} of a page, for reading until the next change of the page. */
+    /** Returns a read-only view of an intset in a page, valid until the page changes. */
     static Intset view(byte[] page, int start) {
         Intset view = new Intset(page, Bytes.intLe(page, start), Bytes.intLe(page, start + 4));
         view.start = start;
         return view;
     }
 
-    /** A copy. */
     public Intset copy() {
         return new Intset(bytes(), width, size);
     }
 
-    /** How many integers. */
     public int size() {
         return size;
     }
 
-    /** The integer at {@code index} in ascending order, 0 to {@link #size()} - 1. */
     public long get(int index) {
         int at = start + HEADER + index * width;
         return switch (width) {
@@ -86,12 +81,11 @@ public final class Intset {
         };
     }
 
-    /** Whether {@code value} is there. */
     public boolean contains(long value) {
         return indexOf(value) >= 0;
     }
 
-    /** Where {@code value} is; when it is not there, {@code -(where it would be) - 1}. */
+    /** Returns the index of {@code value}, or {@code -(insertion point) - 1} if it is absent. */
     public int indexOf(long value) {
         int low = 0;
         int high = size - 1;
@@ -109,7 +103,7 @@ public final class Intset {
         return -low - 1;
     }
 
-    /** Adds an integer; whether it was not there before. */
+    /** Adds an integer. Returns true if it is new. */
     public boolean add(long value) {
         int index = indexOf(value);
         if (index >= 0) {
@@ -129,7 +123,7 @@ public final class Intset {
         return true;
     }
 
-    /** Removes an integer; whether it was there. */
+    /** Removes an integer. Returns true if it was present. */
     public boolean remove(long value) {
         int index = indexOf(value);
         if (index < 0) {
@@ -139,7 +133,6 @@ public final class Intset {
         return true;
     }
 
-    /** Removes the integer at {@code index}, 0 to {@link #size()} - 1. */
     public void removeAt(int index) {
         int offset = HEADER + index * width;
         System.arraycopy(bytes, offset + width, bytes, offset, (size - index - 1) * width);
@@ -147,12 +140,12 @@ public final class Intset {
         writeHeader();
     }
 
-    /** Length of the encoding in bytes. */
+    /** Returns the length of the encoded form. */
     public int lengthBytes() {
         return HEADER + size * width;
     }
 
-    /** A copy of the encoding. */
+    /** Returns a copy of the encoded form. */
     public byte[] bytes() {
         return Arrays.copyOfRange(bytes, start, start + lengthBytes());
     }

@@ -5,11 +5,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key as it was found in its {@link Database}, with its value and its time to live. It is good for the command that found it: until
- * another changes or removes the key, or the database has had time to tidy up.
+ * A reference to a key in a {@link Database}, with access to its value and TTL. It is valid for the command that looked
+ * it up: until the key is changed or removed through another entry, or the database is compacted.
  */
 public final class KeyEntry {
-    /** {@link #expireAtMs()} of a key that lives for ever. */
+    /** The {@link #expireAtMs()} of a key without a TTL. */
     public static final long NEVER = -1;
 
     private Database database;
@@ -17,19 +17,19 @@ public final class KeyEntry {
     private byte[] key = Bytes.EMPTY;
     private int offset;
     private int length;
-    /** Shows the value while that is a string in a page. */
+    /** Reusable view of a string value that is stored in a page. */
     private @Nullable StringValue string;
-    /** Whether it was met on the way through all keys, and not asked for. */
+    /** True if the entry comes from an iteration or sample, not from a lookup. */
     private boolean passing;
 
-    /** An entry that stands for no key yet: {@link Database#find(byte[], int, int, KeyEntry)} turns it to one. */
+    /** Creates an unbound entry for reuse with {@link Database#find(byte[], int, int, KeyEntry)}. */
     public KeyEntry(Database database) {
         this.database = database;
     }
 
     /**
-     * Turns to the entry at {@code position}, whose key is also a part of {@code buffer}. A reference that is stored is
-     * dear under some collectors, and mostly it is the same.
+     * Binds this object to the entry at {@code position}. Unchanged references are not stored again, because the write
+     * barrier is expensive under some collectors.
      */
     KeyEntry turnTo(Database database, int position, byte[] buffer, int offset, int length) {
         if (this.database != database) {
@@ -44,7 +44,7 @@ public final class KeyEntry {
         return this;
     }
 
-    /** What shows a string that is in a page: always the same, until it is changed in place and stands for itself. */
+    /** Returns the string view. It is reused until the string is modified in place and becomes an object. */
     StringValue string() {
         StringValue shown = string;
         if (shown == null) {
@@ -54,14 +54,14 @@ public final class KeyEntry {
         return shown;
     }
 
-    /** Forgets what it was found by, which may be a long request. */
+    /** Drops the reference to the key's buffer, which may be a large request. */
     public void letGo() {
         key = Bytes.EMPTY;
         offset = 0;
         length = 0;
     }
 
-    /** Says that it is one of many that are looked at in passing: what it holds is not worth keeping for it. */
+    /** Marks the entry as part of an iteration, so that reading an off-heap value does not move it to the heap. */
     KeyEntry inPassing() {
         passing = true;
         return this;
@@ -71,12 +71,12 @@ public final class KeyEntry {
         return passing;
     }
 
-    /** The string stands for itself now. */
+    /** Detaches the string view, which has become an independent value. */
     void release() {
         string = null;
     }
 
-    /** The key's bytes; not to be changed. */
+    /** Returns the key. The caller must not modify the array. */
     public byte[] key() {
         if (length != key.length) {
             key = Arrays.copyOfRange(key, offset, offset + length);
@@ -89,73 +89,70 @@ public final class KeyEntry {
         return database.keys();
     }
 
-    /** What it holds. */
     public Value value() {
         return keys().value(this);
     }
 
-    /** The type of what it holds, which is not looked at for that. */
+    /** Returns the type of the value without loading it. */
     public ValueType type() {
         return keys().type(position);
     }
 
-    /** Whether it holds a value that is not on the heap, and costs a look elsewhere. */
+    /** Returns true if the value is stored off-heap only. */
     public boolean isAway() {
         return keys().isAway(position);
     }
 
-    /** To be called before what it holds is changed in place. */
+    /** Must be called before the value is modified in place. */
     public void willChange() {
         keys().willChange(position);
     }
 
-    /** What it holds, for another key: good still when this one is gone. */
+    /** Returns the value in a form that stays valid after this key is removed. */
     public Value valueToMove() {
         Value value = value();
         return value.isInPage() ? value.copy() : value;
     }
 
-    /** Gives it an integer for its value. */
     void store(long integer) {
         keys().store(this, integer);
     }
 
-    /** Gives it another value. */
     void store(Value value) {
         keys().store(this, value);
     }
 
-    /** Its page, valid until the next change. */
+    /** Returns the entry's page, valid until the next change. */
     byte[] page() {
         return keys().page(position);
     }
 
-    /** When it expires, wall time in milliseconds, or {@link #NEVER}. */
+    /** Returns the expiry time in Unix milliseconds, or {@link #NEVER}. */
     public long expireAtMs() {
         return keys().expireAtMs(position);
     }
 
-    /** Whether its time has come. */
     public boolean isExpired(long nowMs) {
         return keys().expires(position) && nowMs > keys().expireAtMs(position);
     }
 
-    /** What the engine notes of accesses: the second of the last one, as an unsigned integer. */
+    /**
+     * Returns the time of the last access in unsigned Unix seconds, or the {@link Frequency} state under an LFU policy.
+     */
     public int access() {
         return keys().access(position);
     }
 
-    /** Notes an access. */
     public void access(int access) {
         keys().access(position, access);
     }
 
-    /** Whether it was found in {@code in} by the name at {@code offset} of {@code buffer}. */
+    /** Returns true if this entry was looked up in {@code in} with the key at {@code offset} of {@code buffer}. */
     public boolean wasFoundIn(Database in, byte[] buffer, int offset) {
         return key == buffer && this.offset == offset && database == in;
     }
 
-    /** Whether it is the same key of the same database. */
+    /** Returns true if both entries refer to the same key of the same database. */
     public boolean isSameAs(KeyEntry other) {
         return database == other.database && position == other.position;
     }

@@ -7,22 +7,21 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one database with their values. Integers, strings of up to {@value #MAX_TEXT_BYTES} bytes, and small
- * collections are in the entry itself.
+ * The keys and values of one database. Integers, strings of up to {@value #MAX_TEXT_BYTES} bytes and small collections
+ * are stored inline, in the entry.
  *
  * <pre>
  *   prefix:  see {@link SlottedKeys}
- *   value:   an integer, 8 bytes; a text ({@link Texts}); the bytes of a listpack or an intset, as a text;
- *            or a number of 4 bytes for one of the {@link NumberedValues}
+ *   value:   an integer, 8 bytes; a string, listpack or intset ({@link Texts});
+ *            the 4-byte ID of an object ({@link NumberedValues}); or an off-heap handle, 8 bytes
  *   tail:    see {@link ExpiringKeys}
  * </pre>
  *
- * <p>A collection that is made or changed is an object until {@link #settle}, for whoever changes it holds it.
+ * <p>A new or modified collection stays an object until {@link #settle}, because the running command references it.
  */
 class Keys extends ExpiringKeys {
-    /** The longest text that is kept in its entry. */
     static final int MAX_TEXT_BYTES = 4096;
-    /** The longest collection that is kept in its entry: it is copied when it changes. */
+    /** Maximum size of an inline collection, which is copied on every change. */
     private static final int MAX_PACKED_BYTES = 1024;
 
     private static final int INTEGER = 1;
@@ -32,13 +31,13 @@ class Keys extends ExpiringKeys {
     private static final int SORTED_SET = 5;
     private static final int SET = 6;
     private static final int INTEGER_SET = 7;
-    /** The value is elsewhere: in the entry are 8 bytes to find it by, of which the highest bits are its type. */
+    /** The value is off-heap. The entry holds an 8-byte handle with the type in its highest bits. */
     private static final int AWAY = 0;
 
     private static final int KINDS = 7;
     private static final int TYPE_SHIFT = 60;
     private static final ValueType[] TYPES = ValueType.values();
-    /** Which {@link Picture} an entry need not be told to any more: two bits, counted round and round. */
+    /** Flag bits of a wrapping two-bit counter: the last {@link Picture} that no longer needs the entry. */
     private static final int EPOCHS = 0x30;
 
     private static final int EPOCH = 0x10;
@@ -46,25 +45,24 @@ class Keys extends ExpiringKeys {
 
     private static final int NOT_OBJECT = -1;
 
-    /** The values that are objects of their own. */
     final NumberedValues objects = new NumberedValues();
-    /** Numbers of the values that are objects now and might go into their entries. */
+    /** IDs of objects that may be small enough to inline. */
     private final IntList loose = new IntList();
-    /** Those that hold such values: this one among them while it does. */
+    /** The tables that have inline candidates. Contains this table while it has any. */
     private final List<Keys> unsettled;
 
     /** Out of date while {@link #footprintUnknown}. */
     private KeyspaceFootprint footprint = new KeyspaceFootprint();
-    /** True after an image was read. The totals are rebuilt on first use, so that opening stays fast. */
+    /** True after a checkpoint was read. The totals are rebuilt on first use, so that opening stays fast. */
     private boolean footprintUnknown;
-    /** Whether the database has others now. */
+    /** True once the database has replaced this table. */
     private boolean left;
 
     private @Nullable Picture picture;
     private @Nullable Database pictured;
-    /** The mark of entries that no picture waits for. */
+    /** The mark of entries that no snapshot still needs. */
     private int epoch;
-    /** Pictures since the last complete one: entries may have the marks of so many. */
+    /** Snapshots started since the last complete one. Entries may carry the marks of any of them. */
     private int unfinished;
 
     Keys(long hashSeed, boolean bySlot, List<Keys> unsettled) {
@@ -72,7 +70,6 @@ class Keys extends ExpiringKeys {
         this.unsettled = unsettled;
     }
 
-    // ---- values
 
     Value value(KeyEntry entry) {
         int position = entry.position;
@@ -82,7 +79,7 @@ class Keys extends ExpiringKeys {
             case INTEGER -> entry.string().show(Bytes.longLe(page, at));
             case TEXT -> entry.string().show(Texts.begin(page, at), Texts.length(page, at));
             case OBJECT -> {
-                expose(position); // whoever has it may change it
+                expose(position); // the caller may modify the value
                 yield objects.get(Bytes.intLe(page, at));
             }
             case AWAY -> bring(entry);
@@ -90,7 +87,7 @@ class Keys extends ExpiringKeys {
         };
     }
 
-    /** A small collection, which shows the bytes of its entry. */
+    /** Returns a view of an inline collection. */
     final Value packedValue(int position) {
         byte[] page = page(position);
         int begin = packedOffset(position);
@@ -103,12 +100,11 @@ class Keys extends ExpiringKeys {
         };
     }
 
-    /** The value of an entry that {@link #isAway}. */
+    /** Loads the value of an entry that {@link #isAway}. */
     Value bring(KeyEntry entry) {
         throw new IllegalStateException("a key without a value");
     }
 
-    /** The type of a value, without a look at it. */
     ValueType type(int position) {
         return switch (flags(position) & KINDS) {
             case INTEGER, TEXT -> ValueType.STRING;
@@ -125,9 +121,9 @@ class Keys extends ExpiringKeys {
         return value;
     }
 
-    /** Adds a key that is not there yet; its position. */
+    /** Adds a key that does not exist yet and returns its position. */
     int add(byte[] buffer, int offset, int length, Value given) {
-        Value value = given.isInPage() ? given.copy() : given; // its page may get the new entry
+        Value value = given.isInPage() ? given.copy() : given; // the new entry may overwrite the value's page
         int position;
         if (value instanceof StringValue text && text.isInteger()) {
             position = add(buffer, offset, length, Long.BYTES);
@@ -151,20 +147,19 @@ class Keys extends ExpiringKeys {
             write(position, number);
             return position;
         } finally {
-            if (position == NONE) { // no memory
+            if (position == NONE) { // allocation failed
                 objects.remove(number);
             }
         }
     }
 
-    /** Gives a key another value. */
     void store(KeyEntry entry, Value value) {
         expose(entry.position);
         long before = inlineRedisBytes(entry.position);
         if (value instanceof StringValue text && text.isInteger()) {
             storeInteger(entry, text.integer());
         } else if (value instanceof StringValue text && isShort(text)) {
-            // what is in a page may be overwritten before it is read
+            // Bytes in a page may be overwritten before they are read.
             byte[] bytes = text.isInPage() ? text.toBytes() : text.buffer();
             int offset = text.isInPage() ? 0 : text.offset();
             int length = text.lengthBytes();
@@ -185,13 +180,12 @@ class Keys extends ExpiringKeys {
             int number = keep(value);
             if (valueBytes(entry.position) < Integer.BYTES) {
                 resize(entry, Integer.BYTES);
-            } // else it stays where it is, for the same command may have found it twice; settle() gives back the room
+            } // Otherwise the entry must not move: the command may have looked it up twice. inlineValues() shrinks it.
             write(entry.position, number);
         }
         footprint.replace(before, inlineRedisBytes(entry.position));
     }
 
-    /** Gives a key an integer for its value. */
     void store(KeyEntry entry, long integer) {
         expose(entry.position);
         long before = inlineRedisBytes(entry.position);
@@ -216,7 +210,7 @@ class Keys extends ExpiringKeys {
         return number;
     }
 
-    /** Lets a value that is an object go into its entry again if it can. */
+    /** Registers an object as a candidate for {@link #settle}. */
     final void loosen(int number) {
         if (loose.size() == 0) {
             unsettled.add(this);
@@ -224,15 +218,12 @@ class Keys extends ExpiringKeys {
         loose.add(number);
     }
 
-    /** A value that keeps its own bytes, for those of a page may be given to others. */
+    /** Returns a value that owns its bytes, because page space may be reused. */
     private static Value ownObject(Value value) {
         return value instanceof StringValue text ? text.own() : value.isInPage() ? value.copy() : value;
     }
 
-    /**
-     * Puts small collections that were made or changed into their entries. To be called when nobody holds a value any
-     * more.
-     */
+    /** Moves new or modified small collections into their entries. No caller may still reference a value. */
     void settle() {
         while (loose.size() > 0) {
             int number = loose.get(loose.size() - 1);
@@ -240,7 +231,7 @@ class Keys extends ExpiringKeys {
             if (value != null) {
                 settle(number, value);
             }
-            loose.removeLast(); // only now, for memory may run out: then all is as it was, and is tried again
+            loose.removeLast(); // last, so that the step is retried if allocation fails
         }
         unsettled.remove(this);
     }
@@ -261,15 +252,15 @@ class Keys extends ExpiringKeys {
         settled(position);
     }
 
-    /** Says what kind of value an entry has, which it may have had before in another form. */
+    /** Sets the kind of an entry's value and preserves its snapshot mark. */
     private void kind(int position, int kind) {
         flags(position, flags(position) & EPOCHS | kind);
     }
 
-    /** An object is about to be another or no more, or was changed in place. */
+    /** Called before an object is replaced or removed, and when it is modified in place. */
     void changed(int number) {}
 
-    /** What was an object is in its entry now. */
+    /** Called after an object was moved into its entry. */
     void settled(int position) {}
 
     private static int packedKind(Value value) {
@@ -296,10 +287,10 @@ class Keys extends ExpiringKeys {
         Bytes.putIntLe(page(position), valueOffset(position), number);
     }
 
-    /** Makes room for another value; what was an object is one no more. */
+    /** Resizes an entry for a new value and releases its object, if any. */
     private void resize(KeyEntry entry, int valueBytes) {
         int number = isObject(entry.position) ? number(entry.position) : NOT_OBJECT;
-        int room = Math.max(Integer.BYTES, valueBytes); // the number of an object is there until it is removed
+        int room = Math.max(Integer.BYTES, valueBytes); // the object ID stays in the entry until it is removed
         entry.position = resize(entry.position, room, expires(entry.position));
         if (number != NOT_OBJECT) {
             changed(number);
@@ -307,27 +298,23 @@ class Keys extends ExpiringKeys {
         }
     }
 
-    /** Whether a value is an object of its own. */
     final boolean isObject(int position) {
         return (flags(position) & KINDS) == OBJECT;
     }
 
-    /** The number of a value that is an object. */
     final int number(int position) {
         return Bytes.intLe(page(position), valueOffset(position));
     }
 
-    /** Whether a value is elsewhere. */
     final boolean isAway(int position) {
         return (flags(position) & KINDS) == AWAY;
     }
 
-    /** What a value that is elsewhere is found by. */
     final long ticket(int position) {
         return Bytes.longLe(page(position), valueOffset(position)) & (1L << TYPE_SHIFT) - 1;
     }
 
-    /** Says that a value is elsewhere now, and where. */
+    /** Replaces a value with its off-heap handle. */
     final void sendAway(int position, ValueType type, long ticket) {
         int number = isObject(position) ? number(position) : NOT_OBJECT;
         long before = inlineRedisBytes(position);
@@ -344,14 +331,14 @@ class Keys extends ExpiringKeys {
         Bytes.putLongLe(page(position), valueOffset(position), (long) type.ordinal() << TYPE_SHIFT | ticket);
     }
 
-    /** Puts a value that was elsewhere among the objects; no entry moves. Its number. */
+    /** Stores a value that was off-heap as an object and returns its ID. No entry moves. */
     final int comeBack(int position, Value value) {
         int number = objects.add(value);
         write(position, number);
         return number;
     }
 
-    /** How many bytes of a text or a small collection are in its entry; 0 for all other values. */
+    /** Returns the length of an inline string or collection, and 0 for any other value. */
     final int packedBytes(int position) {
         int kind = flags(position) & KINDS;
         return kind == INTEGER || kind == OBJECT || kind == AWAY
@@ -359,7 +346,6 @@ class Keys extends ExpiringKeys {
                 : Texts.length(page(position), valueOffset(position));
     }
 
-    /** Where these bytes begin in their page. */
     final int packedOffset(int position) {
         return Texts.begin(page(position), valueOffset(position));
     }
@@ -372,27 +358,25 @@ class Keys extends ExpiringKeys {
                 : kind == OBJECT ? Integer.BYTES : Texts.room(Texts.length(page(position), valueOffset(position)));
     }
 
-    /** What values take here that could be elsewhere, in bytes. */
+    /** Returns the heap use of values that could be offloaded. */
     long stowableBytes() {
         return 0;
     }
 
     /**
-     * Takes values elsewhere until {@link #stowableBytes()} are no more than {@code limitBytes}, those first that were
-     * not used for long.
+     * Offloads the least recently used values until {@link #stowableBytes()} is at most {@code limitBytes}.
      *
-     * @return whether there was room for them
+     * @return false if the off-heap store is full
      */
     boolean stow(long limitBytes) {
         return true;
     }
 
-    /** How many values are elsewhere. */
     int awayCount() {
         return 0;
     }
 
-    /** All keys are forgotten, as soon as no picture shows them any more. */
+    /** Discards the table. Its resources are released once no snapshot uses it. */
     final void leave() {
         left = true;
         if (picture == null) {
@@ -400,18 +384,17 @@ class Keys extends ExpiringKeys {
         }
     }
 
-    /** Nobody will ask for any key of these. */
+    /** Called when neither a database nor a snapshot uses the table any more. */
     void forgotten() {}
 
-    /** Makes ready for {@link #write}; false when there is no room for what that needs. */
+    /** Prepares for {@link #write}. Returns false if the objects cannot be copied off-heap. */
     boolean copyObjects() {
         return false;
     }
 
-    /** Visits what values are found by that are elsewhere. */
+    /** Visits the handles of all values that are off-heap only. */
     void forEachTicket(LongConsumer visitor) {}
 
-    /** What keys and values take, in bytes. */
     long memoryBytes() {
         return usedBytes() + objects.memoryBytes();
     }
@@ -448,14 +431,14 @@ class Keys extends ExpiringKeys {
         return StringValue.isSmall(integer) ? KeyspaceFootprint.SMALL_INTEGER : RedisSizes.OBJECT;
     }
 
-    /** A value is about to be changed in place. */
+    /** Must be called before a value is modified in place. */
     final void willChange(int position) {
         if (isObject(position)) {
             changed(number(position));
         }
     }
 
-    /** Looks again how much the value of a key takes, after a change in place. */
+    /** Updates the recorded size of a value after it was modified in place. */
     void weigh(KeyEntry entry) {
         if (isObject(entry.position)) {
             int number = number(entry.position);
@@ -464,9 +447,7 @@ class Keys extends ExpiringKeys {
         }
     }
 
-    // ---- entries
 
-    /** Removes a key. */
     void remove(KeyEntry entry) {
         int position = entry.position;
         expose(position);
@@ -497,9 +478,8 @@ class Keys extends ExpiringKeys {
         expose(position);
     }
 
-    // ---- pictures
 
-    /** Makes sure that entries have no mark that the next picture's could be taken for. */
+    /** Ensures that no entry carries a stale mark equal to that of the next snapshot. */
     void preparePicture() {
         if (unfinished == MAX_UNFINISHED) {
             forEachWhile(position -> {
@@ -510,7 +490,7 @@ class Keys extends ExpiringKeys {
         }
     }
 
-    /** Tells {@code newPicture} all entries that are there now, each at the latest when it changes. */
+    /** Starts a snapshot of the current entries. Each is passed to it before it changes, at the latest. */
     void begin(Picture newPicture, Database database) {
         epoch = epoch + EPOCH & EPOCHS;
         unfinished++;
@@ -529,7 +509,7 @@ class Keys extends ExpiringKeys {
         }
     }
 
-    /** One step of a {@link #scanWhile} that tells the picture what it does not know yet, one entry at least. */
+    /** Runs one {@link #scanWhile} step that passes pending entries to the snapshot. */
     long exposeSome(long cursor, BooleanSupplier enough) {
         return scanWhile(cursor, position -> {
             boolean isNew = (flags(position) & EPOCHS) != epoch;
@@ -538,7 +518,7 @@ class Keys extends ExpiringKeys {
         });
     }
 
-    /** The entry may be about to change: now is the time to tell it. */
+    /** Passes an entry to the running snapshot if it is still pending. Must be called before the entry changes. */
     final void expose(int position) {
         if (picture != null && (flags(position) & EPOCHS) != epoch) {
             show(position, picture, pictured);
@@ -550,17 +530,16 @@ class Keys extends ExpiringKeys {
     }
 
     private void show(int position, Picture to, @Nullable Database database) {
-        mark(position); // first, for it is looked at now
+        mark(position); // first, because the visitor reads the entry and would recurse
         if (database != null) {
             to.see(database, position);
         }
     }
 
-    // ---- as an image
 
-    /** Puts a value where another was that was an object when the image was made. */
+    /** Replaces an object ID that was read from a checkpoint with an off-heap handle. */
     final void replaceObject(int position, ValueType type, long ticket) {
-        kind(position, INTEGER); // nobody asks for the object
+        kind(position, INTEGER); // the object does not exist, so the resize must not update its owner
         int to = resize(position, Long.BYTES, expires(position));
         write(to, type, ticket);
     }
@@ -569,9 +548,9 @@ class Keys extends ExpiringKeys {
     void read(ImageIn in) {
         super.read(in);
         footprintUnknown = true;
-        unfinished = MAX_UNFINISHED; // entries may have any mark
+        unfinished = MAX_UNFINISHED; // entries may carry any mark
     }
 
-    /** All was read, and is what was written. */
+    /** Called after a checkpoint was read and verified. */
     void isRead() {}
 }

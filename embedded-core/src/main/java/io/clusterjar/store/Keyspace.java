@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** All databases of a node. The node's own thread only. */
+/** All databases of a node. Used by the node's thread only. */
 public final class Keyspace {
     private final Database[] databases;
     private final List<Keys> unsettled;
     private @Nullable Picture picture;
-    /** What values may take on the heap that could be in a cellar. */
+    /** Heap budget for values that can be offloaded. */
     private long heapBytes = Long.MAX_VALUE;
 
     /**
-     * Empty databases.
+     * Creates empty databases.
      *
-     * @param count how many, 1 in cluster mode
-     * @param hashSeed the order of keys follows from it
-     * @param bySlot whether keys are chained by slot
-     * @param memory where what they grow by is made ahead
+     * @param count the number of databases, 1 in cluster mode
+     * @param hashSeed determines the order of keys
+     * @param bySlot true to link keys by slot
+     * @param memory allocates large arrays ahead of time
      */
     public Keyspace(int count, long hashSeed, boolean bySlot, Memory memory) {
         unsettled = new ArrayList<>();
@@ -30,7 +30,7 @@ public final class Keyspace {
         }
     }
 
-    /** The same with nothing made ahead. */
+    /** Creates empty databases without preallocation. */
     public Keyspace(int count, long hashSeed, boolean bySlot) {
         this(count, hashSeed, bySlot, Memory.PLENTY);
     }
@@ -45,9 +45,9 @@ public final class Keyspace {
     }
 
     /**
-     * Begins without any key, and from now on lets values be in {@code cellar} that were not used for long.
+     * Discards all keys and enables off-heap storage for cold values.
      *
-     * @param heapBytes what values may take here, all databases together
+     * @param heapBytes the heap budget for the values of all databases
      */
     public void useCellar(Cellar cellar, long heapBytes) {
         this.heapBytes = heapBytes;
@@ -57,10 +57,10 @@ public final class Keyspace {
     }
 
     /**
-     * Makes ready for {@link #write}: has a copy in the cellar of everything that is not written itself. To be called
-     * between commands, of a key space with a cellar.
+     * Prepares for {@link #write} by copying all object values off-heap. Requires off-heap storage and must be called
+     * between commands.
      *
-     * @return false when there is no room there
+     * @return false if the off-heap store is full
      */
     public boolean prepareImage() {
         settle();
@@ -72,7 +72,7 @@ public final class Keyspace {
         return true;
     }
 
-    /** Writes all keys just as they are here, and the tickets of what is in the cellar; right after {@link #prepareImage}. */
+    /** Writes the raw key tables and off-heap handles. Must directly follow {@link #prepareImage}. */
     public void write(ImageOut out) {
         out.number(databases.length);
         for (Database database : databases) {
@@ -81,10 +81,10 @@ public final class Keyspace {
     }
 
     /**
-     * Reads what another key space has written that was made alike, with the same cellar, up to the end of the image. Of
-     * the values in the cellar none is looked at.
+     * Reads the rest of a checkpoint that was written with the same settings and off-heap store. No off-heap value is
+     * accessed.
      *
-     * @throws CorruptImage when it is not what was written: then {@link #useCellar} begins anew
+     * @throws CorruptImage if the checkpoint is invalid; {@link #useCellar} then resets the keyspace
      */
     public void read(ImageIn in, Cellar cellar) {
         long count = in.number();
@@ -100,7 +100,7 @@ public final class Keyspace {
         }
     }
 
-    /** How many values are in the cellar only. */
+    /** Returns the number of values that are off-heap only. */
     public long awayCount() {
         long count = 0;
         for (Database database : databases) {
@@ -109,29 +109,26 @@ public final class Keyspace {
         return count;
     }
 
-    /** Visits the tickets of all values that are in the cellar only. */
+    /** Visits the handles of all values that are off-heap only. */
     public void forEachTicket(LongConsumer visitor) {
         for (Database database : databases) {
             database.keys().forEachTicket(visitor);
         }
     }
 
-    /** How many databases. */
     public int count() {
         return databases.length;
     }
 
-    /** Database {@code index}, 0 to {@link #count()} - 1. */
     public Database db(int index) {
         return databases[index];
     }
 
-    /** All of them, the first first. */
     public List<Database> all() {
         return List.of(databases);
     }
 
-    /** {@link Database#settle} for all; then what the heap has no room for goes to the cellar, if there is one. */
+    /** Calls {@link Database#settle} on all databases, then offloads values that exceed the heap budget. */
     public void settle() {
         while (!unsettled.isEmpty()) {
             unsettled.get(unsettled.size() - 1).settle();
@@ -155,9 +152,9 @@ public final class Keyspace {
     }
 
     /**
-     * Begins to tell {@code viewer} all keys as they are now, while they go on changing. To be called between commands.
+     * Starts a point-in-time snapshot of all keys. Must be called between commands.
      *
-     * @throws IllegalStateException while there is a picture in progress
+     * @throws IllegalStateException if a snapshot is in progress
      */
     public Picture picture(Picture.Viewer viewer) {
         if (picture != null) {
@@ -172,24 +169,23 @@ public final class Keyspace {
         picture = null;
     }
 
-    /** Exchanges the keys of two databases. */
     public void swap(int first, int second) {
         databases[first].swapContent(databases[second]);
     }
 
-    /** As many empty databases, whose keys {@link #take} can put in the place of these. */
+    /** Returns an empty keyspace with the same settings, for use with {@link #take}. */
     public Keyspace emptyTwin() {
         return new Keyspace(this);
     }
 
-    /** Has the keys of {@code twin} in the place of its own, and {@code twin} has none any more. */
+    /** Replaces all keys with those of {@code other}, which is left empty. */
     public void take(Keyspace twin) {
         for (int i = 0; i < databases.length; i++) {
             databases[i].take(twin.databases[i]);
         }
     }
 
-    /** Independent databases that hold the same, to {@link #exchange} them. */
+    /** Returns a deep copy, for use with {@link #exchange}. */
     public Keyspace copy() {
         Keyspace copy = emptyTwin();
         for (int i = 0; i < databases.length; i++) {
@@ -199,21 +195,20 @@ public final class Keyspace {
         return copy;
     }
 
-    /** Exchanges all keys with a {@link #copy}. */
+    /** Swaps all keys with a {@link #copy}. */
     public void exchange(Keyspace copy) {
         for (int i = 0; i < databases.length; i++) {
             databases[i].exchange(copy.databases[i]);
         }
     }
 
-    /** Forgets all keys. */
     public void clear() {
         for (Database database : databases) {
             database.clear();
         }
     }
 
-    /** How many keys in all. */
+    /** Returns the number of keys in all databases. */
     public long size() {
         long size = 0;
         for (Database database : databases) {

@@ -5,7 +5,7 @@ package io.clusterjar.store;
  * inside their entries. Used by the node's thread only.
  */
 final class KeyspaceFootprint {
-    /** Stands for the size of an integer that Redis may share between keys. Those are counted, not summed. */
+    /** Marker for the size of an integer that Redis may share between keys. Such integers are counted, not summed. */
     static final long SMALL_INTEGER = -1;
 
     /**

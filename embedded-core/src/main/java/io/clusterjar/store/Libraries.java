@@ -7,37 +7,35 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The libraries of functions that a node holds, as source. They are data like its keys: saved, loaded and replicated
- * with them, gone when a snapshot takes the place of everything; but {@code FLUSHALL} leaves them. Who runs functions
- * makes a {@link Library} out of each source before it is kept, and looks at all when {@link #generation} has changed.
+ * The function libraries of a node. Like keys, they are saved, loaded and replicated, and a full resynchronisation
+ * replaces them. {@code FLUSHALL} keeps them. The scripting engine compiles each source into a {@link Library} before
+ * it is stored, and detects changes through {@link #generation}.
  */
 public final class Libraries {
-    /** What a library takes beside its source, and what a function does, as Redis reckons it. */
+    /** The overhead that Redis accounts per library and per function. */
     private static final int LIBRARY_BYTES = 112;
 
     private static final int FUNCTION_BYTES = 56;
 
-    /** A library as it is kept: with all that belongs to it, so that this goes where the library goes. */
+    /** A stored library, including any compiled state. */
     public interface Library {
-        /** Where it came from. */
         byte[] source();
 
-        /** How many functions it has. */
         int functionCount();
     }
 
-    /** Makes libraries out of sources. */
+    /** Compiles library sources. */
     public interface Compiler {
         /**
-         * A library that is to come among {@code others}, in place of one of the same name.
+         * Compiles a library that will be added to {@code others}, replacing any of the same name.
          *
-         * @throws IllegalArgumentException in Redis' words when nobody could run it
+         * @throws IllegalArgumentException with Redis' error message if the library is invalid
          */
         Library compile(byte[] source, Libraries others);
     }
 
-    /** One that nobody runs. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares or changes it
+    /** An uncompiled library, used while no compiler is set. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or modified
     private record Text(byte[] source) implements Library {
         @Override
         public int functionCount() {
@@ -49,79 +47,75 @@ public final class Libraries {
     private Compiler compiler = (source, others) -> new Text(source);
     private long generation;
 
-    /** Lets {@code newCompiler} see each source from now on before it is kept. */
+    /** Sets the compiler for all sources that are added from now on. */
     public void compiler(Compiler newCompiler) {
         compiler = newCompiler;
     }
 
     /**
-     * Takes a library, in place of one of the same name.
+     * Compiles and adds a library, replacing any of the same name.
      *
-     * @throws IllegalArgumentException when its first line is not as in {@code #!lua name=mylib}, or the compiler
-     *     refuses it
+     * @throws IllegalArgumentException if the first line is not of the form {@code #!lua name=mylib}, or compilation
+     *     fails
      */
     public void put(byte[] source) {
         String name = LibraryHeader.of(source).name();
         put(name, compiler.compile(source, this));
     }
 
-    /** Takes a library that the compiler has made before, in place of one of the same name. */
+    /** Adds a compiled library, replacing any of the same name. */
     public void put(String name, Library library) {
         libraries.put(name, library);
         generation++;
     }
 
-    /** Whether there is a library of that name. */
     public boolean has(String name) {
         return libraries.containsKey(name);
     }
 
-    /** One without libraries, but with the same compiler. */
+    /** Returns an empty instance with the same compiler. */
     public Libraries emptyTwin() {
         Libraries twin = new Libraries();
         twin.compiler = compiler;
         return twin;
     }
 
-    /** Has the libraries of {@code twin} in the place of its own. */
+    /** Replaces all libraries with those of {@code other}. */
     public void take(Libraries twin) {
         clear();
         libraries.putAll(twin.libraries);
     }
 
-    /** Forgets a library; whether it was there. */
+    /** Removes a library. Returns true if it existed. */
     public boolean remove(String name) {
         generation++;
         return libraries.remove(name) != null;
     }
 
-    /** Forgets all. */
     public void clear() {
         libraries.clear();
         generation++;
     }
 
-    /** All, in the order in which their names came. */
+    /** Returns all libraries in insertion order. */
     public Collection<Library> all() {
         return Collections.unmodifiableCollection(libraries.values());
     }
 
-    /** Their sources, in the same order. */
+    /** Returns all sources in insertion order. */
     public List<byte[]> sources() {
         return libraries.values().stream().map(Library::source).toList();
     }
 
-    /** How many libraries there are. */
     public int count() {
         return libraries.size();
     }
 
-    /** How many functions they have. */
     public int functionCount() {
         return libraries.values().stream().mapToInt(Library::functionCount).sum();
     }
 
-    /** What they take, in bytes, as Redis reckons it. */
+    /** Returns the memory use as Redis accounts it. */
     public long sizeBytes() {
         long bytes = (long) functionCount() * FUNCTION_BYTES;
         for (Library library : libraries.values()) {
@@ -130,7 +124,7 @@ public final class Libraries {
         return bytes;
     }
 
-    /** Another number after each change. */
+    /** Returns a counter that changes with every modification. */
     public long generation() {
         return generation;
     }

@@ -5,18 +5,17 @@ import io.clusterjar.protocol.InlineWords;
 import io.clusterjar.protocol.ProtocolError;
 
 /**
- * The first line of a library of functions, as in {@code #!lua name=mylib}.
+ * The first line of a function library, such as {@code #!lua name=mylib}.
  *
- * @param name what the library is called: letters, digits and underscores
- * @param lengthBytes the line's length without its end, so that the lines after it keep their numbers
+ * @param lengthBytes the length without the line break, so that stripping the header preserves line numbers
  */
 public record LibraryHeader(String name, int lengthBytes) {
     private static final String NAME = "name=";
 
     /**
-     * Reads it.
+     * Parses the header of a library source.
      *
-     * @throws IllegalArgumentException in Redis' words, when the source does not begin so
+     * @throws IllegalArgumentException with Redis' error message if the header is missing or invalid
      */
     public static LibraryHeader of(byte[] source) {
         if (source.length < 2 || source[0] != '#' || source[1] != '!') {
@@ -64,7 +63,7 @@ public record LibraryHeader(String name, int lengthBytes) {
         return name;
     }
 
-    /** Whether libraries and functions can be called so. */
+    /** Returns true for a valid library or function name: letters, digits and underscores. */
     public static boolean isName(String name) {
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);

@@ -2,14 +2,13 @@ package io.clusterjar.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** A node of a list: a listpack, which may be folded, and the nodes beside it. */
+/** A node of a quicklist: a listpack, possibly compressed, with links to its neighbours. */
 final class ListNode {
-    /** What a node has. */
+    /** The content of a node. */
     sealed interface Pack permits Listpack, FoldedPack {
-        /** How many elements. */
         int count();
 
-        /** How long the listpack is, when it is not folded. */
+        /** Returns the uncompressed length. */
         int lengthBytes();
     }
 
@@ -35,17 +34,17 @@ final class ListNode {
         return pack.lengthBytes();
     }
 
-    /** How many bytes the elements take. */
+    /** Returns the stored length, which is smaller if the node is compressed. */
     int heldBytes() {
         return pack instanceof FoldedPack folded ? folded.foldedBytes() : pack.lengthBytes();
     }
 
-    /** Its listpack, for reading only: what is folded stays so. */
+    /** Returns the listpack for reading. A compressed node stays compressed. */
     Listpack look() {
         return pack instanceof Listpack own ? own : ((FoldedPack) pack).unfold();
     }
 
-    /** Its listpack, not folded any more. */
+    /** Returns the listpack for writing, after decompressing the node if necessary. */
     Listpack open() {
         if (pack instanceof FoldedPack folded) {
             pack = folded.unfold();
@@ -53,26 +52,25 @@ final class ListNode {
         return (Listpack) pack;
     }
 
-    /** Folds its listpack if that makes it smaller. */
+    /** Compresses the node if that is worthwhile. */
     void fold() {
         if (pack instanceof Listpack own && FoldedPack.isWorth(own)) {
             pack = new FoldedPack(own);
         }
     }
 
-    /** Gives back room that is not used. */
+    /** Releases unused capacity. */
     void trim() {
         if (pack instanceof Listpack own) {
             own.trim();
         }
     }
 
-    /** A copy, without neighbours. */
     ListNode copy() {
-        return new ListNode(pack instanceof Listpack own ? own.copy() : pack); // what is folded never changes
+        return new ListNode(pack instanceof Listpack own ? own.copy() : pack); // a compressed listpack is immutable
     }
 
-    /** Adds the elements of another node. */
+    /** Appends the elements of another node. */
     void take(ListNode other) {
         Listpack own = open();
         Listpack others = other.look();
@@ -81,7 +79,7 @@ final class ListNode {
         }
     }
 
-    /** Moves all after (or before) {@code position} into the node that is returned, which is not linked yet. */
+    /** Moves the elements after (or before) {@code position} into a new, unlinked node. */
     ListNode split(int position, boolean after) {
         Listpack whole = open();
         Listpack lower = new Listpack(whole.lengthBytes());

@@ -1,14 +1,13 @@
 package io.clusterjar.store;
 
-/** How much a node of a list may hold, as {@code list-max-listpack-size} says it. */
+/** The size limit of a list node, as configured by {@code list-max-listpack-size}. */
 final class ListNodeLimit {
     private static final int[] SIZES_BYTES = {4096, 8192, 16384, 32768, 65536};
-    /** A node that is limited by its entries is limited by these bytes too. */
+    /** Byte limit for nodes that are limited by entry count ({@code SIZE_SAFETY_LIMIT}). */
     private static final int SAFE_BYTES = 8192;
 
     private ListNodeLimit() {}
 
-    /** Whether a node of {@code bytes} and {@code count} entries is too large. */
     static boolean isExceeded(int size, long bytes, long count) {
         if (size < 0) {
             return bytes > maxBytes(size);
@@ -16,20 +15,17 @@ final class ListNodeLimit {
         return bytes > SAFE_BYTES || count > Math.max(1, size);
     }
 
-    /**
-     * Whether a list of one node of {@code bytes} and {@code count} entries is so small that it becomes a plain
-     * listpack.
-     */
+    /** Returns true if a shrinking list with this single node converts back to a listpack. */
     static boolean isBelowHalf(int size, long bytes, long count) {
         return size < 0 ? bytes <= maxBytes(size) / 2 : count <= Math.max(1, size) / 2;
     }
 
-    /** Whether it may be a plain listpack when it is not shrinking but was loaded. */
+    /** Returns true if a loaded list with this single node may use the listpack encoding. */
     static boolean isWithin(int size, long bytes, long count) {
         return size < 0 ? bytes <= maxBytes(size) : count <= Math.max(1, size);
     }
 
     private static int maxBytes(int size) {
-        return SIZES_BYTES[size < -SIZES_BYTES.length ? SIZES_BYTES.length - 1 : -size - 1]; // -size may be negative
+        return SIZES_BYTES[size < -SIZES_BYTES.length ? SIZES_BYTES.length - 1 : -size - 1]; // -size may overflow
     }
 }

@@ -8,35 +8,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list: one listpack while it is small, then a chain of listpacks ("quicklist"). Both ends are reached in constant
- * time; an index passes whole nodes. It turns into a chain before it would grow past {@code list-max-listpack-size},
- * and back when one node of half that size is left, as Redis 7.2 does.
+ * A list: one listpack while it is small, then a linked list of listpacks (a quicklist). Both ends are accessible in
+ * constant time, and index access skips whole nodes. As in Redis 7.2, the list becomes a quicklist before it would
+ * exceed {@code list-max-listpack-size}, and converts back when one node of half that size remains.
  *
- * <p>Nodes that are not near an end are folded ({@link FoldedPack}) until they are changed.
- *
- * <p>The node's own thread only.
+ * <p>Interior nodes are compressed ({@link FoldedPack}) until they are modified. Used by the node's thread only.
  */
 public final class ListValue extends Value {
     private static final int ENTRY_OVERHEAD_BYTES = 8;
     private static final int PACK_OVERHEAD_BYTES = 7;
     private static final int OBJECT_BYTES = 64;
-    /** A node, its listpack, and the head of its array. */
+    /** Heap overhead of a node, its listpack and the array header. */
     private static final int NODE_BYTES = 32 + 32 + 16;
-    /** Nodes at each end that are not folded: lists are read and changed there. */
+    /** Uncompressed nodes at each end, where most access happens. */
     private static final int OPEN_NODES = 2;
 
     private int nodeLimit;
     private ListNode head;
     private ListNode tail;
     private int nodeCount = 1;
-    private long heldBytes; // what the elements take in all nodes
+    private long heldBytes; // sum over all nodes
     private long size;
     /** The memory that Redis would use for the listpacks of all nodes. */
     private long redisPackBytes;
 
     private boolean chained;
 
-    /** An empty list; {@code nodeLimit} is {@code list-max-listpack-size}. */
+    /** Creates an empty list. {@code nodeLimit} is {@code list-max-listpack-size}. */
     public ListValue(int nodeLimit) {
         this.nodeLimit = nodeLimit;
         head = new ListNode(new Listpack());
@@ -46,9 +44,9 @@ public final class ListValue extends Value {
     }
 
     /**
-     * The list of {@code packs}, which are kept: a plain listpack when that is one and within the limit.
+     * Creates a list from listpacks without copying them. A single one within the limit gives the listpack encoding.
      *
-     * @param packs at least one; none is empty
+     * @param packs at least one listpack, none of them empty
      */
     public static ListValue of(Iterable<Listpack> packs, int nodeLimit) {
         ListValue list = new ListValue(nodeLimit);
@@ -59,7 +57,7 @@ public final class ListValue extends Value {
         return list;
     }
 
-    /** The list of {@code elements}, in which the same is found out only when all are there. */
+    /** Creates a list and chooses its encoding only after all elements are added. */
     public static ListValue filled(List<byte[]> elements, int nodeLimit) {
         ListValue list = new ListValue(nodeLimit);
         list.chained = true;
@@ -95,12 +93,11 @@ public final class ListValue extends Value {
         return chained ? "quicklist" : "listpack";
     }
 
-    /** How many elements. */
     public long size() {
         return size;
     }
 
-    /** Its listpacks in order; not to be changed. One alone when the encoding is {@code listpack}. */
+    /** Returns the listpacks in order, for reading. There is exactly one in the {@code listpack} encoding. */
     public Iterable<Listpack> nodes() {
         return () -> Stream.iterate(head, Objects::nonNull, node -> node.next)
                 .map(ListNode::look)
@@ -111,7 +108,6 @@ public final class ListValue extends Value {
         return head;
     }
 
-    /** How many {@link #nodes()} there are. */
     public int nodeCount() {
         return nodeCount;
     }
@@ -137,11 +133,10 @@ public final class ListValue extends Value {
         return copy;
     }
 
-    // ---- ends
 
     /**
-     * Prepares for {@code count} further elements of {@code bytes} in all: a listpack that they would make too large
-     * becomes a chain at once. To be said before they are added.
+     * Converts to a quicklist if {@code count} more elements, {@code bytes} in total, would exceed the limit. Must be
+     * called before they are added.
      */
     public void willGrow(long bytes, int count, int nodeLimit) {
         if (!chained) {
@@ -151,8 +146,8 @@ public final class ListValue extends Value {
     }
 
     /**
-     * Becomes a plain listpack again if it is small enough by {@code list-max-listpack-size} as it is now. To be said
-     * after elements were removed.
+     * Converts back to a listpack if the list is small enough for the current limit. Called after elements were
+     * removed.
      */
     public void hasShrunk(int nodeLimit) {
         if (chained && nodeCount == 1 && ListNodeLimit.isBelowHalf(nodeLimit, head.lengthBytes(), head.count())) {
@@ -160,10 +155,9 @@ public final class ListValue extends Value {
         }
     }
 
-    /** Adds an element at one end. */
     public void push(boolean atHead, byte[] source, int offset, int length) {
         ListNode end = atHead ? head : tail;
-        if (chained && end.count() > 0 && !allows(end, length)) { // an empty one takes an element of any size
+        if (chained && end.count() > 0 && !allows(end, length)) { // an empty node accepts any element
             ListNode node = new ListNode(new Listpack());
             insertNode(end, node, !atHead);
             end.trim();
@@ -177,7 +171,7 @@ public final class ListValue extends Value {
         size++;
     }
 
-    /** Removes and returns the element at one end; null when the list is empty. */
+    /** Removes and returns the element at one end, or returns null if the list is empty. */
     public byte @Nullable [] pop(boolean atHead) {
         if (size == 0) {
             return null;
@@ -190,20 +184,21 @@ public final class ListValue extends Value {
         return element;
     }
 
-    // ---- by index
 
-    /** The element at {@code index}, counted from the end when negative; null when there is none. */
+    /** Returns the element at {@code index}, or null. A negative index counts from the end. */
     public byte @Nullable [] get(long index) {
         Cursor cursor = cursor(index, false);
         return cursor.hasElement() ? cursor.get() : null;
     }
 
-    /** Replaces the element at {@code index}, counted from the end when negative; whether there was one. */
+    /**
+     * Replaces the element at {@code index}, and returns false if there is none. A negative index counts from the end.
+     */
     public boolean set(long index, byte[] source, int offset, int length) {
         return set(index, source, offset, length, Listpack.SAFE_BYTES);
     }
 
-    /** The same; where it would make a node longer than {@code maxNodeBytes}, the chain gets another. */
+    /** Replaces an element, using another node if its own would exceed {@code maxNodeBytes}. */
     boolean set(long index, byte[] source, int offset, int length, int maxNodeBytes) {
         Cursor cursor = cursor(index, false);
         if (!cursor.hasElement()) {
@@ -223,7 +218,7 @@ public final class ListValue extends Value {
         return true;
     }
 
-    /** Removes {@code count} elements from {@code index} on, which is not negative. */
+    /** Removes {@code count} elements, starting at a non-negative index. */
     public void removeRange(long index, long count) {
         long left = Math.min(count, size - index);
         if (left <= 0) {
@@ -247,7 +242,7 @@ public final class ListValue extends Value {
         }
     }
 
-    /** Every element from {@code index} on, {@code count} of them, backwards when {@code reverse}. */
+    /** Visits up to {@code count} elements, starting at {@code index}. */
     public void forRange(long index, long count, boolean reverse, Consumer<byte[]> visitor) {
         Cursor cursor = cursor(index, reverse);
         for (long left = count; left > 0 && cursor.hasElement(); left--) {
@@ -256,7 +251,7 @@ public final class ListValue extends Value {
         }
     }
 
-    /** Every element in order until the visit says false; whether it never did. */
+    /** Visits every element in order, and returns false if the visitor stopped early. */
     public boolean forEachWhile(Predicate<byte[]> visitor) {
         for (Cursor cursor = cursor(0, false); cursor.hasElement(); cursor.advance()) {
             if (!visitor.test(cursor.get())) {
@@ -266,9 +261,7 @@ public final class ListValue extends Value {
         return true;
     }
 
-    /**
-     * A cursor at {@code index}, counted from the end when negative, that advances towards the end, or the beginning.
-     */
+    /** Returns a cursor at {@code index}. A negative index counts from the end. */
     public Cursor cursor(long index, boolean reverse) {
         long at = index < 0 ? index + size : index;
         if (at < 0 || at >= size) {
@@ -280,10 +273,9 @@ public final class ListValue extends Value {
         return cursor;
     }
 
-    /** An element by its index in its node. */
     private record Place(ListNode node, long index) {}
 
-    /** Where the element at {@code index} is, which there must be; looked for from the nearer end. */
+    /** Locates an existing element, searching from the nearer end. */
     private Place place(long index) {
         if (index < size / 2) {
             long at = index;
@@ -303,10 +295,10 @@ public final class ListValue extends Value {
         return new Place(node, node.count() - 1 - fromEnd);
     }
 
-    /** A place in the list. It stands on an element until it has passed the last one. */
+    /** A position in the list that moves in one direction. */
     public final class Cursor {
         private @Nullable ListNode node;
-        private Listpack pack; // what the node has; of use while there is a node
+        private Listpack pack; // the content of node; meaningless while that is null
         private int position;
         private final boolean reverse;
 
@@ -317,23 +309,19 @@ public final class ListValue extends Value {
             this.reverse = reverse;
         }
 
-        /** Whether it stands on an element. */
         public boolean hasElement() {
             return node != null;
         }
 
-        /** The element. */
         public byte[] get() {
             node();
             return pack.get(position);
         }
 
-        /** Whether the element equals a part of {@code other}. */
         public boolean matches(byte[] other, int offset, int length) {
             return pack.matches(position, other, offset, length);
         }
 
-        /** Goes on to the next element. */
         public void advance() {
             ListNode at = node();
             position = reverse ? pack.previous(position) : pack.next(position);
@@ -342,7 +330,7 @@ public final class ListValue extends Value {
             }
         }
 
-        /** Removes the element and goes on to the next. */
+        /** Removes the current element and advances. */
         public void remove() {
             ListNode at = node();
             ListNode other = reverse ? at.previous : at.next;
@@ -359,7 +347,7 @@ public final class ListValue extends Value {
             }
         }
 
-        /** Adds an element before or after that on which the cursor stands; the cursor is of no further use. */
+        /** Inserts an element before or after the current one, and invalidates the cursor. */
         public void insert(boolean after, byte[] source, int offset, int length) {
             insertAt(node(), position, after, source, offset, length);
         }
@@ -381,9 +369,8 @@ public final class ListValue extends Value {
         }
     }
 
-    // ---- nodes
 
-    /** The listpack of a node, to be changed. */
+    /** Returns a node's listpack for writing. */
     private Listpack open(ListNode node) {
         int before = node.heldBytes();
         Listpack pack = node.open();
@@ -391,7 +378,7 @@ public final class ListValue extends Value {
         return pack;
     }
 
-    /** The listpack of a node, for reading. One at an end is likely to be read again. */
+    /** Returns a node's listpack for reading. An end node stays decompressed, because it is likely to be read again. */
     private Listpack look(ListNode node) {
         return node == head || node == tail ? open(node) : node.look();
     }
@@ -462,7 +449,7 @@ public final class ListValue extends Value {
         }
     }
 
-    /** Unites the nodes around {@code center} where two fit into one. */
+    /** Merges adjacent nodes around {@code center} where two fit into one. */
     private void mergeAround(ListNode center) {
         ListNode previous = center.previous;
         if (previous != null && previous.previous != null) {
@@ -532,7 +519,7 @@ public final class ListValue extends Value {
         }
     }
 
-    /** Folds the last node that is near the end at which {@code end} was added, and is not any more. */
+    /** Compresses the node that became interior when {@code end} was added. */
     private void foldBehind(ListNode end) {
         ListNode node = end;
         for (int i = 0; i < OPEN_NODES && node != null; i++) {

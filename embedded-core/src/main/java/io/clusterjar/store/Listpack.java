@@ -5,49 +5,46 @@ import io.clusterjar.base.Numbers;
 import java.util.Arrays;
 
 /**
- * A list of strings and integers in one array of bytes, in the very format of Redis' {@code listpack.c}, so that values
- * are dumped and loaded without conversion.
+ * A list of strings and integers in one byte array. It uses the format of Redis' {@code listpack.c}, so values are
+ * dumped and loaded without conversion.
  *
  * <pre>
- *   total bytes (4, LE) | count (2, LE; 65535 = count them) | entry ... | 0xFF
- *   entry: encoding and data | length of these, readable backwards
+ *   total bytes (4, LE) | count (2, LE; 65535 = unknown) | entry ... | 0xFF
+ *   entry: encoding and data | their length, readable backwards
  * </pre>
  *
- * <p>Strings that are integers in canonical form are stored as integers; readers see no difference. Entries are
- * addressed by their position in bytes, which any change before them moves; {@link #NONE} is no position. One thread at
- * a time.
+ * <p>A string that is a canonical integer is stored as an integer, transparently to readers. Entries are addressed by
+ * byte position, and a change to an earlier entry invalidates positions. Not thread-safe.
  */
 public final class Listpack implements ListNode.Pack {
-    /** No position: before the first entry or after the last. */
+    /** The position before the first entry or after the last. */
     public static final int NONE = -1;
 
     private static final int HEADER = 6;
     private static final int FIRST_BYTES = 32;
     private static final int COUNT_UNKNOWN = 65535;
     private static final int END = 0xff;
-    /** This object, and the head of its array. */
+    /** Heap overhead of this object and the array header. */
     private static final int OBJECT_BYTES = 48;
-    /** No list is made longer than this; an array ends at twice that. */
+    /** Maximum length of a listpack, half the maximum array size. */
     static final int SAFE_BYTES = 1 << 30;
 
-    /** What a list that grows has free at least, beside a quarter. */
+    /** Spare bytes added on growth, in addition to a quarter of the length. */
     private static final int SPARE = 8;
 
-    /** Stands for the place before the first entry, where entries are added without a move of the others. */
+    /** Insertion point before the first entry, which avoids moving the others. */
     private static final int FRONT = -1;
 
     private byte[] bytes;
     private int start;
-    private boolean inPage; // then it is for reading only
+    private boolean inPage; // read-only if true
     private int total;
     private int count;
 
-    /** An empty list. */
     public Listpack() {
         this(FIRST_BYTES);
     }
 
-    /** An empty list with room for {@code capacityBytes}. */
     public Listpack(int capacityBytes) {
         bytes = new byte[Math.max(HEADER + 1, capacityBytes)];
         total = HEADER + 1;
@@ -62,15 +59,15 @@ public final class Listpack implements ListNode.Pack {
     }
 
     /**
-     * The list that {@code bytes} are, which are kept. Every entry is checked, so that no later reading can fail.
+     * Wraps an encoded listpack without copying it. Every entry is validated, so later reads cannot fail.
      *
-     * @throws CorruptEncoding when they are none
+     * @throws CorruptEncoding if the bytes are malformed
      */
     public static Listpack wrap(byte[] bytes) {
         return new Listpack(bytes, bytes.length, ListpackCheck.check(bytes));
     }
 
-    /** The list that begins at {@code start} of a page, for reading until the next change of the page. */
+    /** Returns a read-only view of a listpack in a page, valid until the page changes. */
     static Listpack view(byte[] page, int start) {
         Listpack view = new Listpack(page, Bytes.intLe(page, start), Bytes.shortLe(page, start + 4));
         view.start = start;
@@ -78,84 +75,78 @@ public final class Listpack implements ListNode.Pack {
         return view;
     }
 
-    /** A copy. */
     public Listpack copy() {
         return new Listpack(bytes(), total, count);
     }
 
-    // ---- the whole
 
-    /** How many entries. */
     @Override
     public int count() {
         return count;
     }
 
-    /** Whether there is none. */
     public boolean isEmpty() {
         return count == 0;
     }
 
-    /** Whether {@code moreBytes} may be added: a list stays below a gigabyte whatever other limits say, as in Redis. */
+    /** Returns true if the listpack stays within 1 GB after adding {@code moreBytes} ({@code lpSafeToAdd}). */
     boolean takes(long moreBytes) {
         return total + moreBytes <= SAFE_BYTES;
     }
 
-    /** Length of the whole encoding in bytes. */
     @Override
     public int lengthBytes() {
         return total;
     }
 
-    /** What it takes in this JVM, in bytes. */
     int memoryBytes() {
         return OBJECT_BYTES + bytes.length;
     }
 
-    /** A copy of the whole encoding, {@link #lengthBytes()} long. */
+    /** Returns a copy of the encoded form. */
     public byte[] bytes() {
         return Arrays.copyOfRange(bytes, start, start + total);
     }
 
-    /** The array that the encoding lies in, from {@link #offset()} on; for reading, until the next change. */
+    /**
+     * Returns the backing array, in which the listpack starts at {@link #offset()}. Read-only; valid until the next
+     * change.
+     */
     public byte[] array() {
         return bytes;
     }
 
-    /** Where the encoding begins in {@link #array()}. */
     public int offset() {
         return start;
     }
 
-    /** Where the end mark is. */
     private int end() {
         return start + total - 1;
     }
 
-    // ---- positions
 
-    /** The first entry, or {@link #NONE}. */
+    /** Returns the position of the first entry, or {@link #NONE}. */
     public int first() {
         return total == HEADER + 1 ? NONE : start + HEADER;
     }
 
-    /** The last entry, or {@link #NONE}. */
+    /** Returns the position of the last entry, or {@link #NONE}. */
     public int last() {
         return total == HEADER + 1 ? NONE : ListpackEntry.before(bytes, end());
     }
 
-    /** The entry after that at {@code position}, or {@link #NONE}. */
+    /** Returns the position of the next entry, or {@link #NONE}. */
     public int next(int position) {
         int after = position + entryBytes(position);
         return after == end() ? NONE : after;
     }
 
-    /** The entry before that at {@code position}, or {@link #NONE}. */
+    /** Returns the position of the previous entry, or {@link #NONE}. */
     public int previous(int position) {
         return position == start + HEADER ? NONE : ListpackEntry.before(bytes, position);
     }
 
-    /** The entry at {@code index}, counted from the end when negative; {@link #NONE} when there is none. */
+    /** Returns the position of the entry at {@code index}, or {@link #NONE}. A negative index counts from the end. */
     public int seek(long index) {
         long at = index < 0 ? index + count : index;
         if (at < 0 || at >= count) {
@@ -176,29 +167,27 @@ public final class Listpack implements ListNode.Pack {
         return position;
     }
 
-    // ---- reading
 
-    /** Whether the entry is stored as an integer. */
     public boolean isInteger(int position) {
         return ListpackEntry.isInteger(bytes, position);
     }
 
-    /** The value of an entry that is stored as an integer. */
+    /** Returns the value of an entry that is stored as an integer. */
     public long integer(int position) {
         return ListpackEntry.integer(bytes, position);
     }
 
-    /** Where the bytes of an entry that is stored as a string begin in {@link #array()}. */
+    /** Returns the offset in {@link #array()} of an entry that is stored as a string. */
     public int stringOffset(int position) {
         return ListpackEntry.stringOffset(bytes, position);
     }
 
-    /** How many bytes an entry has that is stored as a string. */
+    /** Returns the length of an entry that is stored as a string. */
     public int stringLength(int position) {
         return ListpackEntry.stringLength(bytes, position);
     }
 
-    /** The entry as bytes, an integer in decimal digits. */
+    /** Returns a copy of an entry, with an integer in decimal form. */
     public byte[] get(int position) {
         if (isInteger(position)) {
             return Bytes.decimal(integer(position));
@@ -207,12 +196,12 @@ public final class Listpack implements ListNode.Pack {
         return Arrays.copyOfRange(bytes, offset, offset + stringLength(position));
     }
 
-    /** Length of {@link #get} without making it. */
+    /** Returns the length of {@link #get} without allocating. */
     public int length(int position) {
         return isInteger(position) ? decimalLength(integer(position)) : stringLength(position);
     }
 
-    /** Whether the entry, as bytes, equals a part of {@code other}. */
+    /** Returns true if the entry's string form equals the given bytes. */
     public boolean matches(int position, byte[] other, int offset, int length) {
         if (isInteger(position)) {
             return Numbers.isLong(other, offset, length)
@@ -222,10 +211,10 @@ public final class Listpack implements ListNode.Pack {
     }
 
     /**
-     * The first entry that equals a part of {@code sought}, or {@link #NONE}.
+     * Returns the position of the first entry that equals the given bytes, or {@link #NONE}.
      *
-     * @param from where to begin; {@link #NONE} finds nothing
-     * @param skip how many entries are passed unseen after each that is looked at: 1 looks at every other
+     * @param from the first position to compare; {@link #NONE} finds nothing
+     * @param skip the number of entries to skip after each comparison
      */
     public int find(int from, byte[] sought, int offset, int length, int skip) {
         boolean integer = Numbers.isLong(sought, offset, length);
@@ -250,37 +239,31 @@ public final class Listpack implements ListNode.Pack {
         return NONE;
     }
 
-    // ---- changing
 
-    /** Adds an entry at the end. */
     public void append(byte[] value) {
         append(value, 0, value.length);
     }
 
-    /** Adds an entry at the end. */
     public void append(byte[] source, int offset, int length) {
         splice(end(), 0, source, offset, length);
         setCount(count + 1);
     }
 
-    /** Adds an integer at the end. */
     public void append(long value) {
         spliceInteger(end(), 0, value);
         setCount(count + 1);
     }
 
-    /** Adds an entry at the beginning. */
     public void prepend(byte[] source, int offset, int length) {
         splice(FRONT, 0, source, offset, length);
         setCount(count + 1);
     }
 
-    /** Adds an entry at the beginning. */
     public void prepend(byte[] value) {
         prepend(value, 0, value.length);
     }
 
-    /** Adds an entry before that at {@code position}, where it then is; at the end when that is {@link #NONE}. */
+    /** Inserts an entry before {@code position}, or at the end for {@link #NONE}, and returns its position. */
     public int insertBefore(int position, byte[] source, int offset, int length) {
         int at = position == NONE ? end() : position;
         splice(at, 0, source, offset, length);
@@ -288,9 +271,7 @@ public final class Listpack implements ListNode.Pack {
         return at;
     }
 
-    /**
-     * Adds an integer before the entry at {@code position}, where it then is; at the end when that is {@link #NONE}.
-     */
+    /** Inserts an integer before {@code position}, or at the end for {@link #NONE}, and returns its position. */
     public int insertBefore(int position, long value) {
         int at = position == NONE ? end() : position;
         spliceInteger(at, 0, value);
@@ -298,7 +279,7 @@ public final class Listpack implements ListNode.Pack {
         return at;
     }
 
-    /** Adds an entry after that at {@code position}; returns where it is. */
+    /** Inserts an entry after {@code position} and returns its position. */
     public int insertAfter(int position, byte[] source, int offset, int length) {
         int at = position + entryBytes(position);
         splice(at, 0, source, offset, length);
@@ -306,25 +287,22 @@ public final class Listpack implements ListNode.Pack {
         return at;
     }
 
-    /** Replaces the entry at {@code position}; the new one has the same position. */
+    /** Replaces an entry. Its position does not change. */
     public void replace(int position, byte[] source, int offset, int length) {
         splice(position, entryBytes(position), source, offset, length);
     }
 
-    /** Replaces the entry at {@code position} by an integer; the new one has the same position. */
+    /** Replaces an entry. Its position does not change. */
     public void replace(int position, long value) {
         spliceInteger(position, entryBytes(position), value);
     }
 
-    /** Removes the entry at {@code position}; returns where the one after it then is, or {@link #NONE}. */
+    /** Removes an entry and returns the new position of the next one, or {@link #NONE}. */
     public int delete(int position) {
         return delete(position, 1);
     }
 
-    /**
-     * Removes up to {@code howMany} entries from {@code position} on; returns where the one after them then is, or
-     * {@link #NONE}.
-     */
+    /** Removes up to {@code maxEntries} entries and returns the new position of the next one, or {@link #NONE}. */
     public int delete(int position, int howMany) {
         checkOwn();
         int after = position;
@@ -339,7 +317,7 @@ public final class Listpack implements ListNode.Pack {
         return position == end() ? NONE : position;
     }
 
-    /** Removes up to {@code howMany} entries from {@code index} on, which counts from the end when negative. */
+    /** Removes up to {@code maxEntries} entries, starting at {@code index}. A negative index counts from the end. */
     public void deleteRange(long index, int howMany) {
         int position = seek(index);
         if (position != NONE) {
@@ -347,7 +325,6 @@ public final class Listpack implements ListNode.Pack {
         }
     }
 
-    /** Removes all entries. */
     public void clear() {
         checkOwn();
         start = 0;
@@ -356,7 +333,7 @@ public final class Listpack implements ListNode.Pack {
         setCount(0);
     }
 
-    /** Gives back room that is not used. */
+    /** Releases unused capacity. */
     public void trim() {
         if (!inPage && bytes.length > total) {
             bytes = bytes();
@@ -364,7 +341,6 @@ public final class Listpack implements ListNode.Pack {
         }
     }
 
-    // ---- the format
 
     private boolean matchesString(int position, byte[] other, int offset, int length) {
         int at = stringOffset(position);
@@ -402,7 +378,7 @@ public final class Listpack implements ListNode.Pack {
         ListpackEntry.putBacklen(bytes, at + length, length);
     }
 
-    /** Puts a gap for an entry of {@code length} bytes and its length in the place of {@code replaced} bytes: where it is. */
+    /** Replaces {@code replaced} bytes with a gap for an entry and its back length, and returns the gap's position. */
     private int makeRoom(int place, int replaced, int length) {
         checkOwn();
         int needed = length + ListpackEntry.backlenBytes(length);
@@ -430,7 +406,10 @@ public final class Listpack implements ListNode.Pack {
         return at;
     }
 
-    /** Begins so many bytes earlier; when that cannot be, all room that is free comes before the beginning. */
+    /**
+     * Moves the start back by {@code needed} bytes. If there is no space, all free capacity is first moved to the
+     * front.
+     */
     private void makeRoomBefore(int needed, long newTotal) {
         if (start < needed) {
             byte[] from = bytes;

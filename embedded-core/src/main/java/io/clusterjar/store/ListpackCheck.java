@@ -2,13 +2,13 @@ package io.clusterjar.store;
 
 import io.clusterjar.base.Bytes;
 
-/** What a listpack's bytes must be like, checked before anybody relies on it. */
+/** Validates the structure of a listpack from an untrusted source. */
 final class ListpackCheck {
     private static final int HEADER = 6;
 
     private ListpackCheck() {}
 
-    /** Checks a whole listpack; returns how many entries it has. */
+    /** Validates a listpack and returns its entry count. */
     static int check(byte[] bytes) {
         if (bytes.length < HEADER + 1) {
             throw new CorruptEncoding("truncated listpack", bytes.length);
@@ -59,7 +59,7 @@ final class ListpackCheck {
         return next;
     }
 
-    /** How many bytes must be there to know an entry's length; negative when the encoding is unknown. */
+    /** Returns the number of bytes needed to decode an entry's length, or -1 for an unknown encoding. */
     private static int headBytes(int first) {
         if (first < 0xe0) {
             return 1;

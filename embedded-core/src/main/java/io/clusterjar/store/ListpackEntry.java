@@ -2,18 +2,14 @@ package io.clusterjar.store;
 
 import io.clusterjar.base.Bytes;
 
-/**
- * How one entry of a {@link Listpack} is written: a head that says what it is, its data, and the length of these two,
- * which is read backwards.
- */
+/** The encoding of one {@link Listpack} entry: a header, the data, and a back length that covers both. */
 final class ListpackEntry {
     private static final int MAX_INTEGER_BYTES = 9;
 
     private ListpackEntry() {}
 
-    // ---- lengths
 
-    /** Length of the entry's head and data in bytes; negative when it says nonsense. */
+    /** Returns the length of the entry's header and data, or -1 if it is invalid. */
     static int encodedBytes(byte[] bytes, int at) {
         int first = bytes[at] & 0xff;
         if (first < 0x80) {
@@ -41,7 +37,6 @@ final class ListpackEntry {
         return length < 0 || length > Integer.MAX_VALUE - 16 ? -1 : 5 + length;
     }
 
-    /** How many bytes the length at an entry's end takes. */
     static int backlenBytes(int length) {
         if (length <= 127) {
             return 1;
@@ -55,7 +50,6 @@ final class ListpackEntry {
         return length < 268435455 ? 4 : 5;
     }
 
-    /** Writes the length at an entry's end. */
     static void putBacklen(byte[] bytes, int at, int length) {
         int size = backlenBytes(length);
         for (int i = 0; i < size; i++) {
@@ -64,7 +58,7 @@ final class ListpackEntry {
         }
     }
 
-    /** Where the entry begins that ends before {@code end}. */
+    /** Returns the position of the entry that ends just before {@code end}. */
     static int before(byte[] bytes, int end) {
         int at = end - 1;
         int length = bytes[at] & 0x7f;
@@ -75,7 +69,6 @@ final class ListpackEntry {
         return at - length;
     }
 
-    // ---- integers
 
     static boolean isInteger(byte[] bytes, int at) {
         int first = bytes[at] & 0xff;
@@ -99,7 +92,7 @@ final class ListpackEntry {
         };
     }
 
-    /** How many bytes {@link #putInteger} writes. */
+    /** Returns the number of bytes that {@link #putInteger} writes. */
     static int integerBytes(long value) {
         if (value >= 0 && value <= 127) {
             return 1;
@@ -116,7 +109,7 @@ final class ListpackEntry {
         return value == (int) value ? 5 : MAX_INTEGER_BYTES;
     }
 
-    /** Writes an integer in {@code length} bytes, which are its {@link #integerBytes}. */
+    /** Writes an integer. {@code length} must be its {@link #integerBytes}. */
     static void putInteger(byte[] bytes, int at, long value, int length) {
         switch (length) {
             case 1 -> bytes[at] = (byte) value;
@@ -144,7 +137,6 @@ final class ListpackEntry {
         }
     }
 
-    // ---- strings
 
     static int stringOffset(byte[] bytes, int at) {
         int first = bytes[at] & 0xff;
@@ -159,12 +151,10 @@ final class ListpackEntry {
         return first < 0xf0 ? (first & 0x0f) << 8 | (bytes[at + 1] & 0xff) : Bytes.intLe(bytes, at + 1);
     }
 
-    /** How many bytes {@link #putStringHead} writes. */
     static int stringHeadBytes(int length) {
         return length < 64 ? 1 : length < 4096 ? 2 : 5;
     }
 
-    /** Writes what stands before a string of {@code length} bytes. */
     static void putStringHead(byte[] bytes, int at, int length) {
         if (length < 64) {
             bytes[at] = (byte) (0x80 | length);

@@ -22,17 +22,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a key would take in a Redis server on a 64-bit machine with jemalloc, reckoned from Redis 7.2's structures as
- * {@code MEMORY USAGE} does: elements of large collections are sampled, so that the size of a value does not matter.
- * Sizes of structures are in bytes.
+ * Estimates the memory that a key would use in Redis 7.2 on a 64-bit machine with jemalloc, for {@code MEMORY USAGE}.
+ * Large collections are sampled. Sizes are in bytes.
  */
 public final class MemoryUsage {
-    /** On average: three in four have one level, the others more. */
+    /** Average size: three in four nodes have one level. */
     private static final int SKIP_LIST_NODE = 53;
 
     private static final int STREAM_ID = 16;
     private static final int RADIX_NODE = 4 + 30 * POINTER;
-    /** Ids from which the shape of a radix tree is judged, when there are more. */
+    /** Maximum IDs sampled to estimate the shape of a radix tree. */
     private static final int MAX_IDS = 512;
 
     private static final int MAX_PARTS_AT_ONCE = 64;
@@ -44,17 +43,17 @@ public final class MemoryUsage {
     }
 
     /**
-     * The bytes that a key and its value take.
+     * Returns the size of a key and its value.
      *
-     * @param samples how many elements of a collection are looked at, 1 or more
-     * @param bySlot whether keys are chained by slot, as in cluster mode
+     * @param samples the number of collection elements to sample, at least 1
+     * @param bySlot true if keys are linked by slot, as in cluster mode
      */
     public static long of(KeyEntry entry, long samples, boolean bySlot) {
         long key = text(entry.key().length) + TABLE_ENTRY + (bySlot ? SLOT_LINKS : 0);
         return key + new MemoryUsage(samples).value(entry.value());
     }
 
-    /** Whether a key's value has so many parts that Redis would free it on another thread when asked to. */
+    /** Returns true if lazy freeing in Redis would release this value on a background thread. */
     public static boolean isSlowToFree(KeyEntry entry) {
         return !entry.isAway() && isSlowToFree(entry.value());
     }
@@ -71,7 +70,7 @@ public final class MemoryUsage {
             parts = sortedSet.listpack() == null ? sortedSet.size() : 1;
         } else if (value instanceof StreamValue stream) {
             parts = stream.radixTreeNodes();
-            if (!stream.groups().isEmpty()) { // all are taken to be like the first
+            if (!stream.groups().isEmpty()) { // assume that all groups are like the first
                 parts += stream.groups().size()
                         * (1L
                                 + stream.groups()
@@ -157,7 +156,7 @@ public final class MemoryUsage {
         return OBJECT + (pack == null ? 0 : allocated(pack.lengthBytes()));
     }
 
-    /** A table of {@code size} entries, some of which were looked at: so many bytes for so many of them. */
+    /** Returns the size of a table with {@code size} entries, extrapolated from the sampled bytes and elements. */
     private static long table(long[] sampled, int size) {
         return OBJECT
                 + TABLE
@@ -165,7 +164,6 @@ public final class MemoryUsage {
                 + scaled(sampled[0] + sampled[1] * TABLE_ENTRY, sampled[1], size);
     }
 
-    // ---- streams
 
     private long stream(StreamValue stream) {
         int nodes = stream.nodeCount();
@@ -201,7 +199,7 @@ public final class MemoryUsage {
         return bytes;
     }
 
-    /** A radix tree over {@code size} ids, its shape judged from the first of them. */
+    /** Returns the size of a radix tree with {@code size} IDs, extrapolated from the first ones. */
     private static long radixTree(int size, Iterator<StreamId> ids) {
         int count = Math.min(size, MAX_IDS);
         byte[][] keys = new byte[count][];

@@ -5,12 +5,11 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next large array of a structure that grows, made beside the node before it is needed: memory that is new to the
- * process can cost milliseconds, which no command should have to wait for. There is one at most, and only where there
- * are many arrays already.
+ * Allocates the next large array of a growing structure in the background. Memory that is new to the process can take
+ * milliseconds to allocate, which would delay a command. At most one array is kept ready.
  */
 final class NextArray<T> {
-    /** Much shorter ones are made when they are needed. */
+    /** Smaller arrays are allocated on demand. */
     private static final int LEAST_BYTES = 250_000;
 
     private record Made<T>(int length, T array) {}
@@ -20,25 +19,24 @@ final class NextArray<T> {
     private Memory memory = Memory.PLENTY;
     private volatile @Nullable Made<T> made;
 
-    /** Of such arrays, whose elements take so many bytes; none is made ahead until {@link #makeIn}. */
+    /** Creates a preallocator for elements of {@code unitBytes}. It is inactive until {@link #makeIn} is called. */
     NextArray(IntFunction<T> maker, int unitBytes) {
         this.maker = maker;
         this.unitBytes = unitBytes;
     }
 
-    /** Where arrays are made ahead from now on. */
     void makeIn(Memory memory) {
         this.memory = memory;
     }
 
-    /** An array of that length, empty; at once if it is the one that was made. */
+    /** Returns a zeroed array, using the preallocated one if its length matches. */
     T take(int length) {
         Made<T> ready = made;
         made = null;
         return ready != null && ready.length == length ? ready.array : maker.apply(length);
     }
 
-    /** One of that length will be needed next. */
+    /** Requests the next array in advance. */
     void announce(int length) {
         if ((long) length * unitBytes >= LEAST_BYTES) {
             memory.ahead(() -> made = new Made<>(length, maker.apply(length)));

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that are objects of their own, each known by a number: collections, long strings, and strings that are changed
- * in place. In arrays of equal length, so that more are added without a copy of all.
+ * The values that are stored as Java objects, indexed by ID: collections, long strings, and strings that are modified
+ * in place. Fixed-size segments avoid copying all of them on growth.
  */
 final class NumberedValues {
     private static final int BITS = 10;
@@ -16,39 +16,35 @@ final class NumberedValues {
     private @Nullable Value[][] segments = {};
     private int count;
     private final IntList free = new IntList();
-    /** What each value was found to take, in units of eight bytes. */
+    /** The heap size of each value when it was last measured, in units of eight bytes. */
     private final IntList weights = new IntList();
-    /** The Redis size of each value when it was last weighed, in the same units. */
+    /** The Redis size of each value, in the same units. */
     private final IntList redisWeights = new IntList();
 
-    /** Where the entry of each value is. */
+    /** The position of each value's entry. */
     private final IntList owners = new IntList();
 
     private long memoryBytes;
     private long redisBytes;
 
-    /** The value with this number, or null. */
     @Nullable
     Value find(int number) {
         return segments[number >>> BITS][number & MASK];
     }
 
-    /** One more than the greatest number that was given. */
+    /** Returns one more than the highest ID ever assigned. */
     int count() {
         return count;
     }
 
-    /** The position of the entry that holds a value. */
     int owner(int number) {
         return owners.get(number);
     }
 
-    /** Says where the entry is that holds a value. */
     void owner(int number, int position) {
         owners.set(number, position);
     }
 
-    /** The value with this number. */
     Value get(int number) {
         Value value = find(number);
         if (value == null) {
@@ -57,23 +53,22 @@ final class NumberedValues {
         return value;
     }
 
-    /** Puts another value in the place of one. */
     void set(int number, Value value) {
         segments[number >>> BITS][number & MASK] = value;
         weigh(number);
     }
 
-    /** What all values took when each was weighed last, in bytes. */
+    /** Returns the sum of the recorded heap sizes. */
     long memoryBytes() {
         return memoryBytes;
     }
 
-    /** Returns the sum of the Redis sizes that the values had when they were last weighed. */
+    /** Returns the sum of the recorded Redis sizes. */
     long redisBytes() {
         return redisBytes;
     }
 
-    /** Looks again how much a value takes, after a change. */
+    /** Measures a value again after a change. */
     void weigh(int number) {
         Value value = get(number);
         weigh(number, value.memoryBytes(), value.redisBytes());
@@ -84,7 +79,7 @@ final class NumberedValues {
         redisBytes += replace(redisWeights, number, bytesInRedis);
     }
 
-    /** Stores a new weight and returns the difference to the old one, in bytes. */
+    /** Stores a new size and returns the difference from the old one, in bytes. */
     private static long replace(IntList list, int number, long bytes) {
         int units = (int) Math.min(Integer.MAX_VALUE, bytes / UNIT_BYTES);
         long difference = (long) (units - list.get(number)) * UNIT_BYTES;
@@ -92,7 +87,7 @@ final class NumberedValues {
         return difference;
     }
 
-    /** Keeps a value; its number. */
+    /** Adds a value and returns its ID. */
     int add(Value value) {
         int number = free.size() > 0 ? free.removeLast() : count;
         int segment = number >>> BITS;
@@ -114,12 +109,12 @@ final class NumberedValues {
         if (number == owners.size()) {
             owners.add(Buckets.NONE);
         }
-        count = Math.max(count, number + 1); // last, for memory may have run out before
+        count = Math.max(count, number + 1); // last, because the allocations above may fail
         set(number, value);
         return number;
     }
 
-    /** Forgets a value; its number may be given again. */
+    /** Removes a value. Its ID may be reused. */
     void remove(int number) {
         free.add(number);
         segments[number >>> BITS][number & MASK] = null;

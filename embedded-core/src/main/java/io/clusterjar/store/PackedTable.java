@@ -5,22 +5,20 @@ import io.clusterjar.base.Memory;
 import java.util.Arrays;
 
 /**
- * A hash table whose entries are bytes in {@link Pages}: a few arrays for the collector, whatever their number. An entry is known by
- * its position there.
+ * A hash table whose entries are bytes in {@link Pages}, so that the garbage collector sees only a few arrays. An entry
+ * is identified by its position.
  *
  * <pre>
  *   0      4        6       7              8         8 + P                 end - T   end
- *   | hash | length | flags | key's length | prefix  | key | value ...     | tail    |
+ *   | hash | length | flags | key length   | prefix  | key | value ...     | tail    |
  * </pre>
  *
- * <p>The prefix has as many bytes (P) for all entries of a table; only entries with the flag {@link #TAILED} have a tail (T). What is in
- * both and in the value is the owner's, as are the lower six flags. The length of a key of 255 bytes or more stands in the four
- * bytes before the key, and 255 in its place.
+ * <p>The prefix length (P) is the same for all entries. Only entries with the {@link #TAILED} flag have a tail (T). The
+ * owner defines the prefix, value, tail and lower six flags. For a key of 255 bytes or more, the key length is 255 and
+ * the real length is in the four bytes before the key.
  */
 class PackedTable extends Buckets {
-    /** Length of an entry's head, which its prefix follows. */
     static final int HEAD_BYTES = 8;
-    /** Flag of an entry with a tail. */
     static final int TAILED = 0x40;
 
     private static final int FLAGS_AT = 6;
@@ -28,7 +26,7 @@ class PackedTable extends Buckets {
     private static final int LONG_KEY = 255;
     private static final int OBJECTS_BYTES = 400;
     private static final int CHANGES_PER_TIDYING = 512;
-    /** So many free blocks are looked at as soon as one entry is moved. */
+    /** Skipping this many free blocks costs as much as moving one entry. */
     private static final int FREE_BLOCKS_PER_STEP = 8;
     /** Redis shrinks a table that has more slots per entry. */
     private static final int MAX_REDIS_SLOTS_PER_ENTRY = 10;
@@ -44,18 +42,18 @@ class PackedTable extends Buckets {
     private long redisKeyBytes;
     /** The number of slots that a Redis table would have after the same insertions and removals. */
     private int redisSlots = RedisSizes.tableSlots(0);
-    /** Nobody reads it; but for it nothing would be read in {@link #bringNear} either. */
+    /** Never read. The write prevents the JIT from eliminating the loads in {@link #bringNear}. */
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    private int emptying = NONE; // the block of a sparse page that is to be moved next
+    private int emptying = NONE; // next block of the page that is being compacted
 
     /**
-     * An empty table.
+     * Creates an empty table.
      *
-     * @param seed its order and hashes follow from it
+     * @param seed determines the hashes, and thus the order
      * @param prefixBytes bytes before each key
-     * @param tailBytes bytes at the end of an entry that is {@link #TAILED}
+     * @param tailBytes bytes at the end of an entry with the {@link #TAILED} flag
      */
     PackedTable(long seed, int prefixBytes, int tailBytes) {
         this.seed = seed;
@@ -69,12 +67,14 @@ class PackedTable extends Buckets {
         pages.makeIn(memory);
     }
 
-    /** The entry of the key that is a part of {@code buffer}, or {@link #NONE}. */
+    /** Returns the position of a key, or {@link #NONE}. */
     final int find(byte[] buffer, int offset, int length) {
         return size() == 0 ? NONE : find(ByteHash.hash(buffer, offset, length, seed), buffer, offset, length);
     }
 
-    /** Looks where {@link #find} will look for these keys, for all at once, so that it need not wait for memory. */
+    /**
+     * Loads the buckets and entries of these keys into the CPU cache together, so that {@link #find} does not stall.
+     */
     final void bringNear(byte[] buffer, int[] offsets, int[] lengths, int count) {
         if (size() == 0) {
             return;
@@ -112,12 +112,12 @@ class PackedTable extends Buckets {
         return Bytes.intLe(pages.page(position), Pages.offset(position));
     }
 
-    /** What its entries take, in bytes: without the free room between them, which others will get. */
+    /** Returns the heap use without reusable free space. */
     final long usedBytes() {
         return OBJECTS_BYTES + pages.usedBytes() + bucketBytes();
     }
 
-    /** What it takes, in bytes. */
+    /** Returns the heap use including free space. */
     final long capacityBytes() {
         return OBJECTS_BYTES + pages.capacityBytes() + bucketBytes();
     }
@@ -139,7 +139,7 @@ class PackedTable extends Buckets {
         return RedisSizes.OBJECT + RedisSizes.TABLE + slots * RedisSizes.POINTER;
     }
 
-    /** Recomputes {@link #redisKeyBytes()}, which an image does not contain. */
+    /** Recomputes {@link #redisKeyBytes()}, which a checkpoint does not contain. */
     final void recountRedisKeyBytes() {
         redisKeyBytes = 0;
         forEachWhile(position -> {
@@ -148,26 +148,22 @@ class PackedTable extends Buckets {
         });
     }
 
-    // ---- the parts of an entry
 
-    /** The page of an entry, valid until the next {@link #add} or {@link #resize}. */
+    /** Returns the page of an entry, valid until the next {@link #add} or {@link #resize}. */
     final byte[] page(int position) {
         return pages.page(position);
     }
 
-    /** Where the prefix of an entry begins in its page. */
     static int prefixOffset(int position) {
         return Pages.offset(position) + HEAD_BYTES;
     }
 
-    /** Where a key begins in its page. */
     final int keyOffset(int position) {
         int at = Pages.offset(position);
         int key = at + HEAD_BYTES + prefixBytes;
         return (pages.page(position)[at + KEY_LENGTH_AT] & 0xff) == LONG_KEY ? key + Integer.BYTES : key;
     }
 
-    /** How long a key is. */
     final int keyLength(int position) {
         byte[] page = pages.page(position);
         int at = Pages.offset(position);
@@ -175,41 +171,36 @@ class PackedTable extends Buckets {
         return length == LONG_KEY ? Bytes.intLe(page, at + HEAD_BYTES + prefixBytes) : length;
     }
 
-    /** A key, copied. */
+    /** Returns a copy of the key. */
     final byte[] key(int position) {
         int offset = keyOffset(position);
         return Arrays.copyOfRange(pages.page(position), offset, offset + keyLength(position));
     }
 
-    /** Where the value of an entry begins in its page. */
     final int valueOffset(int position) {
         return keyOffset(position) + keyLength(position);
     }
 
-    /** Where the tail of an entry that has one begins in its page. */
     final int tailOffset(int position) {
         return Pages.offset(position) + pages.lengthBytes(position) - tailBytes;
     }
 
-    /** The flags. */
     final int flags(int position) {
         return pages.page(position)[Pages.offset(position) + FLAGS_AT];
     }
 
-    /** Sets the owner's flags; {@link #TAILED} stays as it is. */
+    /** Sets the owner's flags and preserves {@link #TAILED}. */
     final void flags(int position, int flags) {
         byte[] page = pages.page(position);
         int at = Pages.offset(position) + FLAGS_AT;
         page[at] = (byte) (page[at] & TAILED | flags);
     }
 
-    // ---- changes
 
     /**
-     * Adds an entry for a key that has none, without flags.
+     * Adds an entry for a new key, with no flags and {@code valueBytes} of space for the value.
      *
-     * @param valueBytes the room for its value
-     * @return its position; its prefix and value are to be written
+     * @return the position; the caller must write the prefix and the value
      */
     final int add(byte[] buffer, int offset, int length, int valueBytes) {
         boolean isLong = length >= LONG_KEY;
@@ -233,10 +224,10 @@ class PackedTable extends Buckets {
     }
 
     /**
-     * Makes room for another value, and for a tail if it is to have one. Prefix and key stay what they are, and as much
-     * of the value as was there and fits, and the tail if there was one.
+     * Resizes an entry, and adds or removes its tail. Preserves the prefix, the key, an existing tail and as much of
+     * the value as fits.
      *
-     * @return where the entry is now
+     * @return the new position
      */
     final int resize(int position, int valueBytes, boolean tailed) {
         int bytes = Math.addExact(valueOffset(position) - Pages.offset(position), valueBytes);
@@ -271,7 +262,7 @@ class PackedTable extends Buckets {
         return to;
     }
 
-    /** Says that an entry is elsewhere now, for those who keep its position. Both places hold it still. */
+    /** Called when an entry has moved, so that stored positions can be updated. Both positions are still readable. */
     void moved(int from, int to) {}
 
     @Override
@@ -289,12 +280,10 @@ class PackedTable extends Buckets {
         redisSlots = RedisSizes.tableSlots(size());
     }
 
-    /** The seed of its hashes. */
     final long seed() {
         return seed;
     }
 
-    /** Removes an entry. */
     final void remove(int position) {
         unlink(position);
         redisKeyBytes -= RedisSizes.text(keyLength(position));
@@ -304,7 +293,7 @@ class PackedTable extends Buckets {
         pages.free(position);
     }
 
-    /** Removes the entry of a key; whether there was one. For an owner that keeps no position. */
+    /** Removes a key and returns true if it existed. May move other entries. */
     final boolean delete(byte[] buffer, int offset, int length) {
         int position = find(buffer, offset, length);
         if (position != NONE) {
@@ -314,7 +303,7 @@ class PackedTable extends Buckets {
         return position != NONE;
     }
 
-    /** {@link #tidy} after many changes, for an owner that keeps no position from one change to the next. */
+    /** Calls {@link #tidy} after every few hundred changes. The owner must not keep positions across this call. */
     final void tidyNowAndThen() {
         if (++changes % CHANGES_PER_TIDYING == 0) {
             tidy(2 * CHANGES_PER_TIDYING);
@@ -322,11 +311,10 @@ class PackedTable extends Buckets {
     }
 
     /**
-     * Goes on, for whoever has time to spare, with what makes the table smaller: buckets are joined, and pages of which
-     * little is in use emptied. Positions and pages change.
+     * Performs incremental compaction: merges buckets and evacuates sparse pages. Positions and pages change.
      *
-     * @param steps how many entries or buckets may be moved; of free blocks some more are looked at
-     * @return whether there is more to do
+     * @param steps the maximum number of entries or buckets to move
+     * @return true if more work remains
      */
     final boolean tidy(int steps) {
         int left = steps * FREE_BLOCKS_PER_STEP;
@@ -354,7 +342,7 @@ class PackedTable extends Buckets {
         return true;
     }
 
-    /** Moves an entry to wherever there is room; whether there is. */
+    /** Moves an entry to a new block. Returns false if the table is full. */
     private boolean moveAway(int position) {
         try {
             move(position, pages.lengthBytes(position), (flags(position) & TAILED) != 0);

@@ -5,36 +5,34 @@ import io.clusterjar.base.Memory;
 import java.util.Arrays;
 
 /**
- * Memory for many small blocks: they lie side by side in pages, arrays of bytes. For the collector that is a few arrays
- * without references, whatever the number of blocks.
+ * An allocator for many small blocks in large byte arrays (pages). The garbage collector sees only a few arrays without
+ * references.
  *
- * <p>A block is known by its position: the number of its page, and where it begins there, in units of 8 bytes. Of each
- * block this class owns the bytes 4 and 5 and the highest bit of byte 6:
+ * <p>A block is identified by its position: the page number and the offset in units of 8 bytes. The allocator owns
+ * bytes 4 and 5 and the highest bit of byte 6 of each block:
  *
  * <pre>
  *   0        4                  6         7          8
  *   | owner  | length in units  | F owner | owner    | owner ...     in use: F is 0
- *   | next   | length in units  | F       |          | previous      free: F is 1; in the list of its length
+ *   | next   | length in units  | F       |          | previous      free: F is 1; in the list of its size class
  * </pre>
  *
- * <p>The first page begins small and grows, so that little takes little. Each further one has a sixteenth of what there is, 128 KB
- * at least and 2 MB at most: G1, the usual collector, leaves arrays where they are that take more than half a region, as these
- * do in heaps of up to 4 GB, and would copy shorter ones once or twice before it lets them be. Longer ones would be
- * felt when they are made, for the memory may be new to the process: 4 MB took 2.6 ms on a small virtual machine. A block that is longer than an eighth of a new page has
- * a page of its own, of just its length. Freed blocks are used again for blocks of their length or split for shorter ones; pages
- * of which little is in use can be emptied by their owner, see {@link #closeSparse}.
+ * <p>The first page starts small and grows. Each further page has a sixteenth of the total capacity, between 128 KB and
+ * 2 MB. G1 does not move arrays larger than half a region, which covers 2 MB pages in heaps of up to 4 GB, but copies
+ * smaller ones once or twice. Larger pages would cause noticeable pauses when the memory is new to the process: 4 MB
+ * took 2.6 ms on a small virtual machine.
  *
- * <p>One thread at a time.
+ * <p>A block longer than an eighth of a new page gets a dedicated page. Free blocks are reused or split. The owner can
+ * evacuate sparse pages; see {@link #closeSparse}. Not thread-safe.
  */
 final class Pages {
-    /** No block has this position. */
     static final int NONE = 0;
 
     private static final int MAX_PAGE_BITS = 21;
     private static final int MIN_PAGE_BITS = 17;
-    /** What a page lacks to a power of two: with the head of its array it has to fit into whole regions of a heap. */
+    /** A page is this much smaller than a power of two, so that it fits whole heap regions with its array header. */
     private static final int HEAD_BYTES = 32;
-    /** A new page is one such part of all. */
+    /** A new page has the total capacity divided by this. */
     private static final int GROWTH = 16;
 
     private static final int UNIT_BITS = 3;
@@ -43,21 +41,21 @@ final class Pages {
     private static final int OFFSET_MASK = (1 << OFFSET_BITS) - 1;
     private static final int MAX_PAGES = 1 << Integer.SIZE - OFFSET_BITS;
     private static final int FIRST_PAGE_BYTES = 64;
-    /** A free block has to hold its list's positions. */
+    /** A free block must hold two list links. */
     private static final int MIN_UNITS = 2;
 
-    /** A block that is longer than such a part of a new page has its own. */
+    /** A block longer than a new page divided by this gets a dedicated page. */
     private static final int SHARE = 8;
-    /** Blocks up to this length share every page. */
+    /** Blocks up to this length never get a dedicated page. */
     private static final int SHORT_UNITS = ((1 << MIN_PAGE_BITS) - HEAD_BYTES) / SHARE / UNIT_BYTES;
-    /** The longest kind of blocks that share pages: its length can be told in 16 bits. */
+    /** The longest block in a shared page. Its length fits 16 bits. */
     private static final int MAX_UNITS = (1 << MAX_PAGE_BITS) / SHARE / UNIT_BYTES;
 
     private static final int LENGTH_AT = 4;
     private static final int FLAGS_AT = 6;
     private static final int PREVIOUS_AT = 8;
     private static final byte FREE = (byte) 0x80;
-    /** Pages are worth emptying when more than one in so many bytes is free. */
+    /** Evacuation starts when one byte in this many is free. */
     private static final int ACCEPTED_FREE = 4;
 
     private static final int MIN_PAGES_TO_CLOSE = 4;
@@ -67,67 +65,65 @@ final class Pages {
     private final int maxPages;
     private final NextArray<byte[]> next = new NextArray<>(byte[]::new, Byte.BYTES);
     private byte[][] pages = {};
-    /** How many bytes of each page are in use. */
+    /** Bytes in use per page. */
     private int[] used = NO_INTS;
 
     private int count;
-    /** Numbers of pages that are gone, to be given again. */
+    /** Numbers of released pages, for reuse. */
     private int[] gone = NO_INTS;
 
     private int goneCount;
-    private int open; // the page that new blocks are taken from
-    private int top = UNIT_BYTES; // where the next one begins: not at 0, which is NONE
-    private int closed = -1; // the page that is being emptied
-    private int withdrawn; // in it, no block up to this one is given any more
-    /** The first free block of each kind of length; empty until something is freed. */
+    private int open; // the page for new blocks
+    private int top = UNIT_BYTES; // offset of the next block; never position 0, which is NONE
+    private int closed = -1; // the page that is being evacuated
+    private int withdrawn; // its blocks up to this offset are no longer reused
+    /** The head of the free list of each size class. Empty until a block is freed. */
     private int[] free = NO_INTS;
 
     private long capacityBytes;
     private long usedBytes;
 
-    /** Without pages yet; there can be {@value #MAX_PAGES}, which is 4 GB of the smallest blocks that have their own. */
+    /** Creates an allocator for up to {@value #MAX_PAGES} pages, about 4 GB if all are dedicated pages of 256 KB. */
     Pages() {
         this(MAX_PAGES);
     }
 
-    /** With a lower limit. */
     Pages(int maxPages) {
         this.maxPages = maxPages;
     }
 
-    /** Lets pages be made ahead in {@code memory}. */
     void makeIn(Memory memory) {
         next.makeIn(memory);
     }
 
-    /** The page of a block, valid until the next {@link #allocate}. */
+    /** Returns the page of a block, valid until the next {@link #allocate}. */
     byte[] page(int position) {
         return pages[position >>> OFFSET_BITS];
     }
 
-    /** Where a block begins in its page. */
     static int offset(int position) {
         return (position & OFFSET_MASK) << UNIT_BITS;
     }
 
-    /** How many bytes a block has; at least as many as were asked for. */
+    /** Returns the length of a block, which may exceed the requested length. */
     int lengthBytes(int position) {
         byte[] page = page(position);
         int units = Bytes.shortLe(page, offset(position) + LENGTH_AT);
         return units == 0 ? page.length : units << UNIT_BITS;
     }
 
-    /** What all pages take. */
     long capacityBytes() {
         return capacityBytes;
     }
 
-    /** What all blocks take. */
     long usedBytes() {
         return usedBytes;
     }
 
-    /** The position of a new block of at least so many bytes, 8 or more; what is in it is not defined. */
+    /**
+     * Allocates a block of at least {@code bytes}, which must be 8 or more, and returns its position. Its content is
+     * undefined.
+     */
     int allocate(int bytes) {
         int units = Math.max(MIN_UNITS, bytes + UNIT_BYTES - 1 >>> UNIT_BITS);
         if (units > SHORT_UNITS && units > nextPageBytes() / SHARE / UNIT_BYTES) {
@@ -160,7 +156,7 @@ final class Pages {
         return position;
     }
 
-    /** Frees a block. Its bytes from 12 on stay as they are until it is given again. */
+    /** Frees a block. Its bytes from offset 12 stay intact until it is reused. */
     void free(int position) {
         int number = position >>> OFFSET_BITS;
         int bytes = lengthBytes(position);
@@ -178,7 +174,6 @@ final class Pages {
         }
     }
 
-    // ---- where the open page has no room
 
     private int allocateElsewhere(int units, int kind) {
         int larger = free.length == 0 ? Lengths.KINDS : Lengths.kindAtLeast(Math.min(MAX_UNITS, units + MIN_UNITS));
@@ -194,7 +189,7 @@ final class Pages {
         return allocate(Lengths.units(kind) << UNIT_BITS);
     }
 
-    /** Leaves {@code units} to a free block and makes another of the rest. */
+    /** Shortens a free block to {@code units} and makes the rest a new free block. */
     private void split(int position, int units) {
         byte[] page = page(position);
         int at = offset(position) + LENGTH_AT;
@@ -232,7 +227,7 @@ final class Pages {
         int length = first ? Math.max(FIRST_PAGE_BYTES, powerOfTwo(bytes + UNIT_BYTES)) : nextPageBytes();
         int number = add(next.take(length));
         next.announce(nextPageBytes());
-        if (!first && top < pages[open].length) { // what is left of the page before is free
+        if (!first && top < pages[open].length) { // free the rest of the previous page
             addFree(open << OFFSET_BITS | top >>> UNIT_BITS, pages[open].length - top >>> UNIT_BITS);
         }
         open = number;
@@ -250,7 +245,7 @@ final class Pages {
 
     private int ownPage(int units) {
         if (count == 0) {
-            openPage(UNIT_BYTES); // the first page holds the position that none has
+            openPage(UNIT_BYTES); // the first page contains position NONE
         }
         int bytes = Math.multiplyExact(units, UNIT_BYTES);
         int number = add(new byte[bytes]);
@@ -286,7 +281,6 @@ final class Pages {
         gone[goneCount++] = number;
     }
 
-    // ---- as an image
 
     void write(ImageOut out) {
         out.number(count);
@@ -324,7 +318,6 @@ final class Pages {
         usedBytes = in.number();
     }
 
-    // ---- lists of free blocks
 
     private void link(int position) {
         if (free.length == 0) {
@@ -357,13 +350,12 @@ final class Pages {
         }
     }
 
-    // ---- emptying pages
 
     /**
-     * Closes a page of which little is in use: its owner goes through its blocks, {@link #withdraw}s each and moves those elsewhere
-     * that are in use, then calls {@link #releaseClosed}. One page at a time.
+     * Starts evacuating the sparsest page. The owner calls {@link #withdraw} on each of its blocks, moves those in use,
+     * and then calls {@link #releaseClosed}. Only one page is evacuated at a time.
      *
-     * @return the position of its first block; {@link #NONE} when there is no such page or too little to win
+     * @return the position of the page's first block, or {@link #NONE} if no page is worth evacuating
      */
     int closeSparse() {
         if (capacityBytes - usedBytes < capacityBytes / ACCEPTED_FREE || count - goneCount < MIN_PAGES_TO_CLOSE) {
@@ -371,7 +363,7 @@ final class Pages {
         }
         int sparsest = -1;
         int most = 0;
-        for (int number = 1; number < count; number++) { // the first one holds the position that none has
+        for (int number = 1; number < count; number++) { // the first page contains position NONE
             int unused = pages[number].length - used[number];
             if (unused > most && unused > pages[number].length / ACCEPTED_FREE && number != open) {
                 sparsest = number;
@@ -387,8 +379,8 @@ final class Pages {
     }
 
     /**
-     * Takes care that a block of the closed page is not given again once it is free; whether it is in use. Blocks behind it may
-     * still be given, and be moved for a second time: a page has too many to withdraw all at once.
+     * Excludes a block of the evacuated page from reuse, and returns true if it is in use. Later blocks may still be
+     * allocated and then moved again, because a page has too many to withdraw at once.
      */
     boolean withdraw(int position) {
         boolean isFree = isFree(position);
@@ -400,18 +392,17 @@ final class Pages {
         return !isFree;
     }
 
-    /** The block behind this one in its page, {@link #NONE} behind the last. */
+    /** Returns the next block in the same page, or {@link #NONE}. */
     int next(int position) {
         int next = offset(position) + lengthBytes(position);
         return next >= page(position).length ? NONE : position & ~OFFSET_MASK | next >>> UNIT_BITS;
     }
 
-    /** Whether a block is free. */
     boolean isFree(int position) {
         return page(position)[offset(position) + FLAGS_AT] < 0;
     }
 
-    /** Gives back the page that was closed; nothing in it is in use any more. */
+    /** Releases the evacuated page, which must be unused. */
     void releaseClosed() {
         if (used[closed] != 0) {
             throw new IllegalStateException(used[closed] + " bytes are in use");
@@ -420,17 +411,14 @@ final class Pages {
         closed = -1;
     }
 
-    /**
-     * Kinds of lengths: every length below 64 units is one; above there are eight between one power of two and the
-     * next.
-     */
+    /** Size classes: one per length below 64 units, then eight per power of two. */
     private static final class Lengths {
         private static final int EXACT_BITS = 6;
         private static final int EXACT = 1 << EXACT_BITS;
         private static final int STEP_BITS = 3;
         static final int KINDS = kindAtMost(MAX_UNITS) + 1;
 
-        /** The kind of the blocks that are as long or just shorter. */
+        /** Returns the largest class that is not longer than {@code units}. */
         static int kindAtMost(int units) {
             if (units < EXACT) {
                 return units;
@@ -439,13 +427,13 @@ final class Pages {
             return EXACT + (bits - EXACT_BITS << STEP_BITS) + (units >>> bits - STEP_BITS & 7);
         }
 
-        /** The kind of the blocks that are as long or just longer. */
+        /** Returns the smallest class that is not shorter than {@code units}. */
         static int kindAtLeast(int units) {
             int kind = kindAtMost(units);
             return units(kind) < units ? kind + 1 : kind;
         }
 
-        /** How long the shortest blocks of a kind are. */
+        /** Returns the minimum block length of a class. */
         static int units(int kind) {
             if (kind < EXACT) {
                 return kind;

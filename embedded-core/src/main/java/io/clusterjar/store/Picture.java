@@ -5,34 +5,34 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * All keys of a node as they are at the moment at which it begins, told one by one while commands go on: what a child
- * process of Redis sees by its fork. A key is told before it changes, the others in pieces, each of them once and in no
- * particular order.
+ * A point-in-time view of all keys that is traversed while commands continue. It replaces the copy-on-write memory of
+ * Redis' forked child. A key is passed to the visitor before it changes, and the other keys follow incrementally. Each
+ * key is visited once, in no particular order.
  *
- * <p>There is one at a time ({@link Keyspace#picture}). It costs a bit of each entry, and no copy of anything. The node's
- * own thread only.
+ * <p>There is at most one per keyspace ({@link Keyspace#picture}). It uses two bits per entry and copies nothing. Used
+ * by the node's thread only.
  */
 public final class Picture {
-    /** Sees the keys. It must not throw, for it may be called in the midst of a command. */
+    /** Receives the keys. It must not throw, because it may be called in the middle of a command. */
     @FunctionalInterface
     public interface Viewer {
         /**
-         * A key as it was.
+         * Receives a key in its state at the start of the snapshot.
          *
-         * @param database the number that its database had
-         * @param entry good during the call only
+         * @param database the index of its database at that time
+         * @param entry valid only during the call
          */
         void see(int database, KeyEntry entry);
     }
 
     private final Keyspace keyspace;
     private final Viewer viewer;
-    /** Other databases may have the keys since. */
+    /** Pinned views, because the live databases may be flushed or swapped meanwhile. */
     private final List<Database> databases = new ArrayList<>();
 
     private final long keys;
     private long seen;
-    private int at; // which of the databases is looked through
+    private int at; // index of the database being scanned
     private long cursor;
     private boolean over;
 
@@ -49,17 +49,19 @@ public final class Picture {
         databases.forEach(database -> database.keys().begin(this, database));
     }
 
-    /** How many keys there were. */
+    /** Returns the number of keys at the start of the snapshot. */
     public long keys() {
         return keys;
     }
 
-    /** How many of them have been told. */
+    /** Returns the number of keys visited so far. */
     public long seen() {
         return seen;
     }
 
-    /** Tells a few more, one at least, until it is {@code enough}; whether those were the last. Then it is over. */
+    /**
+     * Runs one scan step, which {@code shouldStop} can cut short after any key. Returns true if the snapshot has ended.
+     */
     public boolean advance(BooleanSupplier enough) {
         if (over) {
             return true;
@@ -77,7 +79,7 @@ public final class Picture {
         return over;
     }
 
-    /** Ends it, however many keys are left. Without effect when it is over. */
+    /** Aborts the snapshot. Has no effect if it has ended. */
     public void end() {
         end(false);
     }
@@ -90,7 +92,7 @@ public final class Picture {
         }
     }
 
-    /** The key at {@code position} has not been told yet. */
+    /** Passes a key that was not visited yet to the visitor. */
     void see(Database database, int position) {
         seen++;
         viewer.see(database.index(), database.entry(position));

@@ -3,17 +3,15 @@ package io.clusterjar.store;
 import java.util.Arrays;
 
 /**
- * What Redis' radix tree, which keeps a stream's nodes, groups and pending entries, would look like over given keys.
+ * Computes the size of the radix tree ({@code rax}) that Redis would build for stream nodes, groups or pending entries.
  */
 final class RadixTree {
     private RadixTree() {}
 
     /**
-     * How many nodes it has: one for each run of bytes without a fork, one for each fork, one for each end; one when it
-     * is empty.
+     * Returns the node count: one per unbranched run of bytes, branch and leaf, or 1 for an empty tree.
      *
-     * @param keys in their order, all of one length
-     * @param count how many of them count
+     * @param keys sorted keys of equal length, of which the first {@code count} are used
      */
     static long nodes(byte[][] keys, int count) {
         return count == 0 ? 1 : nodes(keys, 0, count, 0);

@@ -25,12 +25,12 @@ public final class RedisSizes {
     static final int STREAM_NODE_SPACE = 4096;
     /** A radix tree without keys. */
     static final int RADIX_TREE = 32;
-    /** The radix tree nodes of a key that shares only a prefix with its neighbors. */
+    /** The radix tree nodes of a key that shares only a prefix with its neighbours. */
     static final int RADIX_KEY = 49;
     /** The longest string that shares one allocation with its object. */
     static final int EMBEDDED_MAX_BYTES = 44;
 
-    /** The radix tree node of a key that differs from its neighbor in the last byte only. */
+    /** The radix tree node of a key that differs from its neighbour in the last byte only. */
     private static final int RADIX_LEAF = 25;
 
     private RedisSizes() {}
@@ -54,7 +54,7 @@ public final class RedisSizes {
     /**
      * Returns the capacity that Redis has requested for a string after it grew to {@code newLength}.
      *
-     * @param capacity the previous result, or 0 for a string that never grew and so has no spare room
+     * @param capacity the previous result, or 0 for a string that never grew and so has no spare capacity
      * @param maxSpareBytes limits the doubling of a full buffer
      */
     static int grownCapacity(int capacity, int length, int newLength, int maxSpareBytes) {

@@ -3,15 +3,15 @@ package io.clusterjar.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a large sorted set in order: by score, those of equal score by their bytes. Leaves hold up to {@value #WIDTH} members in arrays of numbers; the nodes above
- * know of each node below them how many members it has and which is the last. So a member is found by order and by rank in logarithmic
- * time, and the collector sees one object for dozens of members.
+ * A counted B+ tree that orders the members of a large sorted set by score, then by bytes. It replaces Redis' skip
+ * list. A leaf holds up to {@value #WIDTH} members in primitive arrays, and an inner node stores the size and last
+ * member of each child. Lookups by order and by rank take logarithmic time, and dozens of members share one node.
  *
- * <p>Members are positions in {@link ScoredMembers}, which knows their bytes.
+ * <p>Members are represented by their positions in {@link ScoredMembers}.
  */
 final class ScoreTree {
     private static final int WIDTH = 64;
-    /** A node with fewer entries is joined with its neighbour if both fit with room to spare. */
+    /** A node with fewer entries is merged with a neighbour if both fit with capacity to spare. */
     private static final int SMALL = WIDTH / 4;
 
     private static final int JOINED = WIDTH * 3 / 4;
@@ -26,12 +26,11 @@ final class ScoreTree {
         this.members = members;
     }
 
-    /** What it takes, in bytes. */
     long capacityBytes() {
         return (long) nodes * NODE_BYTES;
     }
 
-    /** Members in a leaf; above, the last member of each child, the child itself and how many members it has. */
+    /** A leaf holds members. An inner node holds each child with its last member and size. */
     private static final class Node {
         final double[] scores = new double[WIDTH];
         final int[] members = new int[WIDTH];
@@ -68,7 +67,7 @@ final class ScoreTree {
             members[at] = member;
         }
 
-        /** Notes what a child holds now. */
+        /** Stores a child with its current last member and size. */
         void set(int at, Node child) {
             set(at, child.scores[child.count - 1], child.members[child.count - 1]);
             if (children != null && sizes != null) {
@@ -77,7 +76,7 @@ final class ScoreTree {
             }
         }
 
-        /** Moves the entries from {@code from} on to {@code to}, of this node or another. */
+        /** Copies a range of entries within this node or to another. */
         void move(int from, Node target, int to, int moved) {
             System.arraycopy(scores, from, target.scores, to, moved);
             System.arraycopy(members, from, target.members, to, moved);
@@ -101,7 +100,6 @@ final class ScoreTree {
         }
     }
 
-    // ---- order
 
     private boolean isBefore(Node node, int at, double score, int member) {
         double here = node.scores[at];
@@ -109,7 +107,7 @@ final class ScoreTree {
                 || here == score && node.members[at] != member && members.compare(node.members[at], member) < 0;
     }
 
-    /** The first entry of a node that is not before a member with this score. */
+    /** Returns the index of the first entry that is not before the given member. */
     private int place(Node node, double score, int member) {
         int low = 0;
         int high = node.count;
@@ -124,9 +122,8 @@ final class ScoreTree {
         return low;
     }
 
-    // ---- changes
 
-    /** Adds a member that is not there yet. */
+    /** Adds a member that is not in the tree. */
     void add(double score, int member) {
         Node right = add(root, score, member);
         if (right != null) {
@@ -139,7 +136,7 @@ final class ScoreTree {
         }
     }
 
-    /** Adds a member below {@code node}; the node that was split off to its right, if one was. */
+    /** Adds a member to a subtree. Returns the new right sibling if {@code node} was split. */
     private @Nullable Node add(Node node, double score, int member) {
         int at = place(node, score, member);
         if (node.children == null) {
@@ -169,7 +166,9 @@ final class ScoreTree {
         return right;
     }
 
-    /** Splits a full node in the middle, or where it is to grow when that is an end: then what is left stays full. */
+    /**
+     * Splits a full node in the middle. For an insertion at either end it splits there, so that one node stays full.
+     */
     private Node split(Node node, int at) {
         int keep = at == 0 ? 0 : at == WIDTH ? WIDTH : WIDTH / 2;
         Node right = new Node(node.children != null);
@@ -182,7 +181,6 @@ final class ScoreTree {
         return right;
     }
 
-    /** Removes a member. */
     void remove(double score, int member) {
         remove(root, score, member);
         while (root.children != null && root.count == 1) {
@@ -228,7 +226,7 @@ final class ScoreTree {
         }
     }
 
-    /** Notes another score of a member if it stands between the same neighbours with it; whether it does for certain. */
+    /** Updates a score in place if the member certainly keeps its rank. Returns true if it did. */
     boolean changeInPlace(double old, int member, double score) {
         Node node = root;
         int at = place(node, old, member);
@@ -237,7 +235,7 @@ final class ScoreTree {
             at = place(node, old, member);
         }
         boolean stays = at > 0
-                && at < node.count - 1 // the last one is known above, too
+                && at < node.count - 1 // the last entry is also stored in the parent
                 && isBefore(node, at - 1, score, member)
                 && !isBefore(node, at + 1, score, member);
         if (stays) {
@@ -246,7 +244,7 @@ final class ScoreTree {
         return stays;
     }
 
-    /** Notes that a member has another position; both hold it still. */
+    /** Updates the position of a member that has moved. Both positions must be readable. */
     void replace(double score, int from, int to) {
         Node node = root;
         while (true) {
@@ -261,15 +259,14 @@ final class ScoreTree {
         }
     }
 
-    // ---- ranks
 
-    /** Says of members in their order whether they are below a place: first all that are, then all that are not. */
+    /** A monotonic predicate: true for all members below some bound, and false for the rest. */
     @FunctionalInterface
     interface Below {
         boolean test(double score, int member);
     }
 
-    /** How many members are below a place. */
+    /** Returns the number of members below a bound. */
     int count(Below below) {
         Node node = root;
         int count = 0;
@@ -297,19 +294,21 @@ final class ScoreTree {
         }
     }
 
-    /** How many members are before a member. */
+    /** Returns the number of members before this one. */
     int rank(double score, int member) {
         return count((here, other) ->
                 here < score || here == score && other != member && members.compare(other, member) < 0);
     }
 
-    /** Sees a member; says whether to go on. */
+    /** Receives members, and returns false to stop. */
     @FunctionalInterface
     interface Visitor {
         boolean visit(int member, double score);
     }
 
-    /** Visits up to {@code count} members from {@code rank} on, until the visit says false; it must change nothing. */
+    /**
+     * Visits up to {@code count} members, starting at {@code rank}. A visitor that modifies the tree must return false.
+     */
     void forRange(int rank, long count, boolean reverse, Visitor visitor) {
         int size = root.size();
         int at = rank;

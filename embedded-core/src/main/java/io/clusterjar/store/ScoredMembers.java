@@ -3,7 +3,10 @@ package io.clusterjar.store;
 import io.clusterjar.base.Bytes;
 import java.util.Arrays;
 
-/** The members of a large sorted set: found by name here, with the score before each, and by order in a {@link ScoreTree}. */
+/**
+ * The table of a large sorted set. It finds members by name and stores each score in the entry's prefix. A
+ * {@link ScoreTree} provides the order.
+ */
 final class ScoredMembers extends PackedTable {
     private final ScoreTree order = new ScoreTree(this);
 
@@ -23,14 +26,13 @@ final class ScoredMembers extends PackedTable {
         Bytes.putLongLe(page(member), prefixOffset(member), Double.doubleToRawLongBits(score));
     }
 
-    /** Adds a member that is not there yet. */
+    /** Adds a member that does not exist yet. */
     void add(byte[] source, int offset, int length, double score) {
         int member = add(source, offset, length, 0);
         score(member, score);
         order.add(score, member);
     }
 
-    /** Gives a member another score. */
     void change(int member, double score) {
         double old = score(member);
         boolean stays = order.changeInPlace(old, member, score);
@@ -43,7 +45,6 @@ final class ScoredMembers extends PackedTable {
         }
     }
 
-    /** Removes a member. */
     void delete(int member) {
         order.remove(score(member), member);
         remove(member);
@@ -55,13 +56,13 @@ final class ScoredMembers extends PackedTable {
         order.replace(score(to), from, to);
     }
 
-    /** The order of two members by their bytes. */
+    /** Compares two members by their bytes. */
     int compare(int a, int b) {
         int offset = keyOffset(b);
         return compare(a, page(b), offset, keyLength(b));
     }
 
-    /** The order of a member beside a part of {@code source}. */
+    /** Compares a member with the given bytes. */
     int compare(int member, byte[] source, int offset, int length) {
         int at = keyOffset(member);
         return Arrays.compareUnsigned(page(member), at, at + keyLength(member), source, offset, offset + length);

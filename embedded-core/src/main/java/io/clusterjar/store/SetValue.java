@@ -8,11 +8,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set: an {@link Intset} while all members are integers, a {@link Listpack} while they are few and short, else a
- * table. By itself it only ever changes in this direction, as in Redis 7.2. The limits are given with each change, for they can
- * be configured while the set lives.
+ * A set: an {@link Intset} while all members are integers, a {@link Listpack} while they are few and short, and
+ * otherwise a table. As in Redis 7.2, automatic conversion goes only in this direction. The limits are passed with each
+ * change, because they can be reconfigured.
  *
- * <p>The node's own thread only.
+ * <p>Used by the node's thread only.
  */
 public final class SetValue extends Value {
     private static final int OBJECT_BYTES = 24;
@@ -23,24 +23,22 @@ public final class SetValue extends Value {
     private @Nullable Listpack pack;
     private @Nullable PackedTable table;
 
-    /** An empty set of integers. */
+    /** Creates an empty set in the intset encoding. */
     public SetValue() {
         this(new Intset());
     }
 
-    /** The set that {@code integers} is; kept, not copied. */
+    /** Wraps an intset without copying it. */
     public SetValue(Intset integers) {
         this.integers = integers;
     }
 
-    /** The set that {@code pack} is, no member twice; kept, not copied. */
+    /** Wraps a listpack of distinct members without copying it. */
     public SetValue(Listpack pack) {
         this.pack = pack;
     }
 
-    /**
-     * An empty set that suits a first member, the part of {@code source}, and about {@code sizeHint} members in all.
-     */
+    /** Creates an empty set whose encoding suits the given first member and expected size ({@code setTypeCreate}). */
     public static SetValue suiting(byte[] source, int offset, int length, int sizeHint, EncodingLimits limits) {
         if (Numbers.isLong(source, offset, length) && sizeHint <= limits.setMaxIntsetEntries()) {
             return new SetValue();
@@ -112,34 +110,31 @@ public final class SetValue extends Value {
         return copy;
     }
 
-    /** The integers, or null in another encoding. */
+    /** Returns the intset, or null in another encoding. */
     public @Nullable Intset intset() {
         return integers;
     }
 
-    /** The listpack of members, or null in another encoding. */
+    /** Returns the listpack, or null in another encoding. */
     public @Nullable Listpack listpack() {
         return pack;
     }
 
-    /** Whether it is a table. */
     public boolean isTable() {
         return table != null;
     }
 
-    /** How many buckets of the table hold how many members; null in another encoding. */
+    /** Returns a histogram of members per bucket, or null unless the set is a table. */
     public int @Nullable [] chains() {
         return table == null ? null : table.chains();
     }
 
-    /** How many members. */
     public int size() {
         return integers != null
                 ? integers.size()
                 : pack != null ? pack.count() : members().size();
     }
 
-    /** Whether a part of {@code source} is a member. */
     public boolean contains(byte[] source, int offset, int length) {
         if (integers != null) {
             return Numbers.isLong(source, offset, length)
@@ -151,7 +146,7 @@ public final class SetValue extends Value {
         return members().find(source, offset, length) != Buckets.NONE;
     }
 
-    /** Every member once until the visit says false; whether it never did. The visit must not change the set. */
+    /** Visits every member, and returns false if the visitor stopped early. The visitor must not modify the set. */
     public boolean forEachWhile(Predicate<byte[]> visitor) {
         if (integers != null) {
             for (int i = 0; i < integers.size(); i++) {
@@ -191,7 +186,7 @@ public final class SetValue extends Value {
         return 0;
     }
 
-    /** Any member, all about equally likely; the set must not be empty. */
+    /** Returns a roughly uniform random member. The set must not be empty. */
     public byte[] random(RandomSource random) {
         if (integers != null) {
             return Bytes.decimal(integers.get(random.nextInt(integers.size())));
@@ -206,9 +201,8 @@ public final class SetValue extends Value {
         return members().key(at);
     }
 
-    // ---- changing
 
-    /** Prepares for about {@code sizeHint} further members, that a set which gets too large is converted once only. */
+    /** Converts to a table in advance if {@code sizeHint} members exceed the limit, to avoid converting twice. */
     public void willGrow(int sizeHint, EncodingLimits limits) {
         if (integers != null && sizeHint > limits.setMaxIntsetEntries()
                 || pack != null && sizeHint > limits.setMaxListpackEntries()) {
@@ -216,7 +210,7 @@ public final class SetValue extends Value {
         }
     }
 
-    /** Adds a part of {@code source}; whether it was not there before. */
+    /** Adds a member. Returns true if it is new. */
     public boolean add(byte[] source, int offset, int length, EncodingLimits limits) {
         edit();
         if (integers != null) {
@@ -228,7 +222,7 @@ public final class SetValue extends Value {
         return addToTable(source, offset, length);
     }
 
-    /** Removes a part of {@code source}; whether it was there. */
+    /** Removes a member. Returns true if it was present. */
     public boolean remove(byte[] source, int offset, int length) {
         edit();
         if (integers != null) {
@@ -244,7 +238,7 @@ public final class SetValue extends Value {
         return members().delete(source, offset, length);
     }
 
-    /** Turns into a table, which it then stays. */
+    /** Converts the set to a table, unless it is one. */
     public void toTable() {
         if (table != null) {
             return;
@@ -255,7 +249,7 @@ public final class SetValue extends Value {
         pack = null;
     }
 
-    /** Turns into a set of integers when all members are such, and few enough. */
+    /** Converts the set to an intset if all members are integers and within the limit. */
     public void toIntset(EncodingLimits limits) {
         if (integers != null
                 || size() > limits.setMaxIntsetEntries()
@@ -269,7 +263,7 @@ public final class SetValue extends Value {
         table = null;
     }
 
-    /** Becomes what a new set of its members would be: few short ones in a table turn into a listpack. */
+    /** Converts a table to a listpack if its members are within the limits, as for a newly built set. */
     public void renew(EncodingLimits limits) {
         if (table == null || size() > limits.setMaxListpackEntries()) {
             return;

@@ -2,20 +2,13 @@ package io.clusterjar.store;
 
 import java.util.Arrays;
 
-/**
- * Bytes where they lie, for reading until the next change.
- *
- * @param buffer what they are a part of; not to be changed
- * @param offset where they begin
- * @param length how many
- */
+/** A read-only view of a byte range, valid until the underlying data changes. */
 public record Slice(byte[] buffer, int offset, int length) {
-    /** All of {@code bytes}. */
     public Slice(byte[] bytes) {
         this(bytes, 0, bytes.length);
     }
 
-    /** The bytes, copied. */
+    /** Returns a copy of the bytes. */
     public byte[] toBytes() {
         return Arrays.copyOfRange(buffer, offset, offset + length);
     }

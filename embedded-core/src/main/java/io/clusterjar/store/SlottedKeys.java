@@ -4,12 +4,12 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.slot.Slots;
 
 /**
- * Keys that know when they were used last and, in cluster mode, their neighbours in their slot: so a slot is counted,
- * listed and emptied without looking at the others. Both stand before each key.
+ * The layer of the key table that stores each key's last access and, in cluster mode, links the keys of each slot. A
+ * slot can thus be counted, listed and emptied without a full scan.
  *
  * <pre>
  *   prefix:  0        4                8            12     14
- *            | access | slot: previous | slot: next | slot |        all but the first only when keys are chained by slot
+ *            | access | slot: previous | slot: next | slot |        slot fields only in cluster mode
  * </pre>
  */
 class SlottedKeys extends PackedTable {
@@ -21,7 +21,7 @@ class SlottedKeys extends PackedTable {
     private static final int[] NO_SLOTS = {};
 
     private final boolean bySlot;
-    /** The key of each slot that was added last; without length until the first key comes. */
+    /** The newest key of each slot. Empty until the first key is added. */
     private int[] slotHeads = NO_SLOTS;
 
     private int[] slotCounts = NO_SLOTS;
@@ -39,7 +39,7 @@ class SlottedKeys extends PackedTable {
         Bytes.putIntLe(page(position), prefixOffset(position), access);
     }
 
-    /** A key was added: writes what stands before it. */
+    /** Initialises the prefix of a new key. */
     final void added(int position, byte[] buffer, int offset, int length) {
         access(position, 0);
         if (bySlot) {
@@ -47,7 +47,7 @@ class SlottedKeys extends PackedTable {
         }
     }
 
-    /** A key is about to be removed. */
+    /** Called before a key is removed. */
     void leaving(int position) {
         if (bySlot) {
             unlinkSlot(position);
@@ -89,12 +89,12 @@ class SlottedKeys extends PackedTable {
         return slotCounts.length == 0 ? 0 : slotCounts[slot];
     }
 
-    /** The key of a slot that was added last, {@link #NONE} when it is empty. */
+    /** Returns the newest key of a slot, or {@link #NONE}. */
     final int firstInSlot(int slot) {
         return slotHeads.length == 0 ? NONE : slotHeads[slot];
     }
 
-    /** The key of the same slot that was added before this one, or {@link #NONE}. */
+    /** Returns the next older key of the same slot, or {@link #NONE}. */
     final int nextInSlot(int position) {
         return prefix(position, NEXT_AT);
     }

@@ -5,15 +5,14 @@ import io.clusterjar.base.Numbers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sorted set: members with scores, ordered by score and then by bytes. Small ones are a {@link Listpack} of members
- * and scores in this order; larger ones a table of members beside a list that finds them by rank and score in
- * logarithmic time. Every range of scores, names or ranks is a range of ranks here: count what is below its ends, then
- * take it.
+ * A sorted set, ordered by score and then by member bytes. A small one is a {@link Listpack} of members and scores in
+ * that order. A large one is a table with a tree that finds members by rank and score in logarithmic time. Score and
+ * lexicographic ranges are converted to rank ranges with {@code countBelow}.
  *
- * <p>The node's own thread only.
+ * <p>Used by the node's thread only.
  */
 public final class SortedSetValue extends Value {
-    /** Scores up to this size are stored as integers in a listpack when they are whole. */
+    /** Integral scores up to this magnitude are stored as listpack integers. */
     private static final double MAX_INTEGER_SCORE = 1L << 62;
 
     private static final int OBJECT_BYTES = 24;
@@ -23,12 +22,11 @@ public final class SortedSetValue extends Value {
     private @Nullable Listpack pack;
     private @Nullable ScoredMembers table;
 
-    /** An empty sorted set in a listpack. */
     public SortedSetValue() {
         this(new Listpack());
     }
 
-    /** The sorted set that {@code pack} is: members and scores in turn, in order, no member twice; kept, not copied. */
+    /** Wraps a sorted listpack of alternating distinct members and scores without copying it. */
     public SortedSetValue(Listpack pack) {
         this.pack = pack;
     }
@@ -86,19 +84,19 @@ public final class SortedSetValue extends Value {
         return copy;
     }
 
-    /** Sees a member with its score; says whether to go on. */
+    /** Receives members with their scores. */
     @FunctionalInterface
     public interface Visitor {
-        /** {@code member} must not be changed. */
+        /** Returns false to stop. Must not modify {@code member}. */
         boolean visit(byte[] member, double score);
     }
 
-    /** The listpack of members and scores, or null in the other encoding. */
+    /** Returns the listpack, or null in the other encoding. */
     public @Nullable Listpack listpack() {
         return pack;
     }
 
-    /** How many buckets of the table hold how many members; null in the other encoding. */
+    /** Returns a histogram of members per bucket, or null for a listpack. */
     public int @Nullable [] chains() {
         return table == null ? null : table.chains();
     }
@@ -118,14 +116,12 @@ public final class SortedSetValue extends Value {
         return 0;
     }
 
-    // ---- by member
 
-    /** How many members. */
     public int size() {
         return pack != null ? pack.count() / 2 : members().size();
     }
 
-    /** The score of a part of {@code source}; NaN, which no member has, when it is no member. */
+    /** Returns the score of a member, or NaN if it is absent. */
     public double score(byte[] source, int offset, int length) {
         if (pack != null) {
             int at = find(pack, source, offset, length);
@@ -135,7 +131,7 @@ public final class SortedSetValue extends Value {
         return member == Buckets.NONE ? Double.NaN : members().score(member);
     }
 
-    /** How many members are before a part of {@code source}; -1 when it is no member. */
+    /** Returns the rank of a member, or -1 if it is absent. */
     public int rank(byte[] source, int offset, int length) {
         if (pack != null) {
             int rank = 0;
@@ -152,10 +148,10 @@ public final class SortedSetValue extends Value {
     }
 
     /**
-     * Prepares for members that are about to be given: where so many would not fit into a listpack it becomes a skip
-     * list at once, as in Redis since 7.2, even if some of them turn out to be the same.
+     * Converts to the {@code skiplist} encoding in advance if this many members would not fit a listpack. As in Redis
+     * 7.2, this happens even if some of them turn out to be duplicates.
      *
-     * @param firstLength of the first of them where the set is new, otherwise 0
+     * @param firstLength the length of the first member if the set is new, otherwise 0
      */
     public void willGrow(int members, int firstLength, EncodingLimits limits) {
         if (members > limits.zsetMaxListpackEntries() || firstLength > limits.zsetMaxListpackValue()) {
@@ -163,7 +159,7 @@ public final class SortedSetValue extends Value {
         }
     }
 
-    /** Gives a part of {@code source} a score, not NaN; whether it was no member before. */
+    /** Sets the score of a member, which must not be NaN. Returns true if the member is new. */
     public boolean put(byte[] source, int offset, int length, double score, EncodingLimits limits) {
         edit();
         if (pack != null) {
@@ -187,7 +183,7 @@ public final class SortedSetValue extends Value {
         return false;
     }
 
-    /** Adds a part of {@code source}, which is known to be no member, with a score, not NaN. */
+    /** Adds a member that is known to be absent. The score must not be NaN. */
     public void add(byte[] source, int offset, int length, double score, EncodingLimits limits) {
         edit();
         if (pack != null) {
@@ -202,7 +198,7 @@ public final class SortedSetValue extends Value {
         members().add(source, offset, length, score);
     }
 
-    /** Removes a part of {@code source}; whether it was a member. */
+    /** Removes a member. Returns true if it was present. */
     public boolean remove(byte[] source, int offset, int length) {
         edit();
         if (pack != null) {
@@ -219,9 +215,8 @@ public final class SortedSetValue extends Value {
         return member != Buckets.NONE;
     }
 
-    // ---- by order
 
-    /** How many members have a score below {@code score}, or up to it. */
+    /** Returns the number of members with a score below, or optionally equal to, {@code score}. */
     public int countBelow(double score, boolean orEqual) {
         if (pack == null) {
             return members().order().count((here, at) -> here < score || orEqual && here == score);
@@ -237,7 +232,10 @@ public final class SortedSetValue extends Value {
         return count;
     }
 
-    /** How many members are below {@code member} in the order of bytes, or up to it, where all scores are equal. */
+    /**
+     * Returns the number of members lexicographically below, or optionally equal to, {@code member}. Assumes equal
+     * scores.
+     */
     public int countBelow(byte[] member, boolean orEqual) {
         if (pack == null) {
             ScoredMembers members = members();
@@ -255,10 +253,9 @@ public final class SortedSetValue extends Value {
     }
 
     /**
-     * Visits {@code count} members from {@code rank} on, or fewer when there are not so many, until the visit says
-     * false.
+     * Visits up to {@code count} members, starting at {@code rank}, until the visitor returns false.
      *
-     * @param reverse goes backwards: {@code rank} is still counted from the lowest
+     * @param reverse true to go backwards; {@code rank} still counts from the lowest member
      */
     public void forRange(int rank, long count, boolean reverse, Visitor visitor) {
         if (pack != null) {
@@ -285,7 +282,7 @@ public final class SortedSetValue extends Value {
         }
     }
 
-    /** Removes {@code count} members from {@code rank} on. */
+    /** Removes {@code count} members, starting at {@code rank}. */
     public void removeRange(int rank, int count) {
         edit();
         if (pack != null) {
@@ -301,9 +298,8 @@ public final class SortedSetValue extends Value {
         }
     }
 
-    // ---- encodings
 
-    /** Turns into a listpack if that is within the limits, as stored results of set operations do. */
+    /** Converts to a listpack if the set is within the limits, as Redis does for stored results of set operations. */
     public void compact(EncodingLimits limits) {
         if (pack != null || members().size() > limits.zsetMaxListpackEntries()) {
             return;
@@ -321,7 +317,7 @@ public final class SortedSetValue extends Value {
         }
     }
 
-    /** Turns into the encoding for large sets, if it is not yet in it. */
+    /** Converts to the {@code skiplist} encoding, unless the set already uses it. */
     public void expand() {
         if (pack != null) {
             edit();
@@ -352,7 +348,6 @@ public final class SortedSetValue extends Value {
         return pack.find(pack.first(), source, offset, length, 1);
     }
 
-    /** The score that an entry of a listpack shows. */
     private static double scoreAt(Listpack pack, int position) {
         return pack.isInteger(position)
                 ? pack.integer(position)

@@ -3,9 +3,9 @@ package io.clusterjar.store;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** A member of a consumer group. Changed by the node's own thread. */
+/** A consumer in a stream's consumer group. Modified by the node's thread only. */
 public final class StreamConsumer {
-    /** The time of a consumer that never got an entry. */
+    /** The active time of a consumer that has never received an entry. */
     public static final long NEVER = -1;
 
     private final byte[] name;
@@ -19,32 +19,30 @@ public final class StreamConsumer {
         this.activeAtMs = activeAtMs;
     }
 
-    /** Its name; not to be changed. */
+    /** Returns the name. The caller must not modify the array. */
     public byte[] name() {
         return name;
     }
 
-    /** When it tried to get entries last, wall time in milliseconds. */
+    /** Returns the time of the last attempted read or claim, in Unix milliseconds. */
     public long seenAtMs() {
         return seenAtMs;
     }
 
-    /** Says that it tries to get entries. */
     public void seen(long atMs) {
         seenAtMs = atMs;
     }
 
-    /** When it got an entry last, wall time in milliseconds; {@link #NEVER} when it never did. */
+    /** Returns the time of the last successful read or claim, in Unix milliseconds, or {@link #NEVER}. */
     public long activeAtMs() {
         return activeAtMs;
     }
 
-    /** Says that it gets an entry. */
     public void active(long atMs) {
         activeAtMs = atMs;
     }
 
-    /** Its entries that are not acknowledged, by id. Changed through the group only. */
+    /** Returns the consumer's pending entries list (PEL). Modify it only through the group. */
     public NavigableMap<StreamId, StreamDelivery> pending() {
         return pending;
     }

@@ -3,10 +3,8 @@ package io.clusterjar.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks over the entries of a stream from one id to another, in either direction, past those that are deleted. Call
- * {@link #next()} for each entry, then {@link #nextField()} for each of its fields.
- *
- * <p>Valid until the stream is changed.
+ * Iterates over a range of stream entries in either direction, skipping deleted ones. Call {@link #next()} for each
+ * entry, then {@link #nextField()} for each of its fields. Valid until the stream changes.
  */
 public final class StreamCursor {
     private final StreamNodes nodes;
@@ -15,7 +13,7 @@ public final class StreamCursor {
     private final boolean reverse;
     private int nodeIndex;
     private @Nullable StreamNode node;
-    /** Forward: flags of the next entry. Backward: the last part of the next entry. NONE: the node has no more. */
+    /** The next entry: its flags going forwards, its last element going backwards, or NONE at the end of the node. */
     private int at = Listpack.NONE;
 
     private StreamId id = StreamId.MIN;
@@ -24,9 +22,9 @@ public final class StreamCursor {
     private int fieldsLeft;
     private int field = Listpack.NONE;
     private int value = Listpack.NONE;
-    /** Next field name of an entry that has those of the master. */
+    /** The next field name, for an entry that shares the master entry's fields. */
     private int masterField = Listpack.NONE;
-    /** Next field or value of the entry. */
+    /** The next field or value of the current entry. */
     private int part = Listpack.NONE;
 
     StreamCursor(StreamNodes nodes, StreamId start, StreamId end, boolean reverse) {
@@ -37,7 +35,7 @@ public final class StreamCursor {
         nodeIndex = reverse ? nodes.floor(end) : Math.max(0, nodes.floor(start));
     }
 
-    /** Goes to the next entry that lives; false when there is none within the range. */
+    /** Advances to the next live entry. Returns false at the end of the range. */
     public boolean next() {
         skipFields();
         while (true) {
@@ -62,7 +60,7 @@ public final class StreamCursor {
         }
     }
 
-    /** The node that has the next entry, or null at the end. */
+    /** Returns the node that contains the next entry, or null at the end. */
     private @Nullable StreamNode current() {
         while (at == Listpack.NONE) {
             if (node != null) {
@@ -79,13 +77,13 @@ public final class StreamCursor {
         return node;
     }
 
-    /** Where the last entry ends, or NONE when the node has no entry, whose master ends with 0. */
+    /** Returns the last element of the last entry, or NONE if there is only the master entry, which ends with 0. */
     private static int lastPart(StreamNode node) {
         int last = node.pack().last();
         return node.pack().integer(last) == 0 ? Listpack.NONE : last;
     }
 
-    /** Reads the entry at {@link #at} up to its fields; whether it is deleted. */
+    /** Reads the header of the entry at {@link #at}. Returns true if the entry is deleted. */
     private boolean enter(StreamNode in) {
         Listpack pack = in.pack();
         int flagsAt = at;
@@ -116,17 +114,15 @@ public final class StreamCursor {
         return (flags & StreamNode.DELETED) != 0;
     }
 
-    /** The id of the entry. */
     public StreamId id() {
         return id;
     }
 
-    /** How many fields the entry has. */
     public int fieldCount() {
         return fields;
     }
 
-    /** Goes to the next field of the entry; false when there is none. */
+    /** Advances to the next field. Returns false if there is none. */
     public boolean nextField() {
         if (fieldsLeft == 0) {
             return false;
@@ -157,7 +153,7 @@ public final class StreamCursor {
         }
     }
 
-    /** The listpack that {@link #field()} and {@link #value()} point into. */
+    /** Returns the listpack that {@link #field()} and {@link #value()} refer to. */
     public Listpack pack() {
         StreamNode in = node;
         if (in == null) {
@@ -166,12 +162,12 @@ public final class StreamCursor {
         return in.pack();
     }
 
-    /** Position of the field's name. */
+    /** Returns the position of the field name. */
     public int field() {
         return field;
     }
 
-    /** Position of the field's value. */
+    /** Returns the position of the field value. */
     public int value() {
         return value;
     }

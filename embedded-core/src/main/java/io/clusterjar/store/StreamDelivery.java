@@ -1,6 +1,6 @@
 package io.clusterjar.store;
 
-/** An entry that was delivered to a consumer and not acknowledged yet. Changed by the node's own thread. */
+/** An entry of a pending entries list (PEL): delivered but not yet acknowledged. Modified by the node's thread only. */
 public final class StreamDelivery {
     private StreamConsumer consumer;
     private long deliveredAtMs;
@@ -12,7 +12,6 @@ public final class StreamDelivery {
         this.count = count;
     }
 
-    /** Whose entry it is. */
     public StreamConsumer consumer() {
         return consumer;
     }
@@ -21,17 +20,16 @@ public final class StreamDelivery {
         this.consumer = consumer;
     }
 
-    /** When it was delivered last, wall time in milliseconds. */
+    /** Returns the time of the last delivery, in Unix milliseconds. */
     public long deliveredAtMs() {
         return deliveredAtMs;
     }
 
-    /** How often it was delivered. */
+    /** Returns the delivery count. */
     public long count() {
         return count;
     }
 
-    /** Sets when and how often it was delivered. */
     public void delivered(long atMs, long times) {
         deliveredAtMs = atMs;
         count = times;

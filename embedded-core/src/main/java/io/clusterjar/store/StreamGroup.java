@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of consumers that share the entries of a stream: each entry goes to one of them, and is pending until that
- * one acknowledges it. Changed by the node's own thread.
+ * A consumer group of a stream. Each entry is delivered to one consumer and stays pending until it is acknowledged.
+ * Modified by the node's thread only.
  */
 public final class StreamGroup {
-    /** The number of entries read when it is not known. */
+    /** The value of {@link #entriesRead()} when the count is not known. */
     public static final long UNKNOWN = -1;
 
     /** The radix tree nodes of a typical group or consumer name. */
@@ -48,39 +48,35 @@ public final class StreamGroup {
         stream.groupResized(deltaBytes);
     }
 
-    /** The id of the entry that was delivered last. */
+    /** Returns the last delivered ID. */
     public StreamId lastId() {
         return lastId;
     }
 
-    /** Sets what was delivered last. */
     public void lastId(StreamId id) {
         lastId = id;
     }
 
-    /** How many entries of the stream lie behind {@link #lastId()}, or {@link #UNKNOWN}. */
+    /** Returns the number of entries ever added up to {@link #lastId()}, or {@link #UNKNOWN}. */
     public long entriesRead() {
         return entriesRead;
     }
 
-    /** Sets how many entries of the stream were read, or {@link #UNKNOWN}. */
     public void entriesRead(long count) {
         entriesRead = count;
     }
 
-    // ---- consumers
 
-    /** All consumers in the order of their names' bytes. */
+    /** Returns all consumers, sorted by name. */
     public Collection<StreamConsumer> consumers() {
         return consumers.values();
     }
 
-    /** The consumer of that name, or null. */
     public @Nullable StreamConsumer consumer(byte[] name) {
         return consumers.get(name);
     }
 
-    /** Adds a consumer, whose name is not taken. */
+    /** Adds a consumer. The name must be unused. */
     public StreamConsumer addConsumer(byte[] name, long seenAtMs, long activeAtMs) {
         StreamConsumer added = new StreamConsumer(name, seenAtMs, activeAtMs);
         consumers.put(name, added);
@@ -88,7 +84,7 @@ public final class StreamGroup {
         return added;
     }
 
-    /** Removes a consumer with all that it did not acknowledge. */
+    /** Removes a consumer and its pending entries. */
     public void remove(StreamConsumer consumer) {
         int before = pending.size();
         pending.keySet().removeAll(consumer.pending().keySet());
@@ -98,14 +94,13 @@ public final class StreamGroup {
         consumer.pending().keySet().forEach(id -> resize(-RedisSizes.delivery(id)));
     }
 
-    // ---- what is pending
 
-    /** The entries that are not acknowledged, by id. Changed through the methods here only. */
+    /** Returns the group's pending entries list (PEL). Modify it only through this class. */
     public NavigableMap<StreamId, StreamDelivery> pending() {
         return pending;
     }
 
-    /** Says that an entry, which is not pending, is delivered. */
+    /** Records the delivery of an entry that is not pending. */
     public StreamDelivery deliver(StreamId id, StreamConsumer to, long atMs, long times) {
         StreamDelivery delivery = new StreamDelivery(to, atMs, times);
         pending.put(id, delivery);
@@ -115,7 +110,7 @@ public final class StreamGroup {
         return delivery;
     }
 
-    /** Gives a pending entry to a consumer, who may have it already. */
+    /** Assigns a pending entry to a consumer, which may already own it. */
     public void give(StreamId id, StreamDelivery delivery, StreamConsumer to) {
         if (delivery.consumer() != to) {
             delivery.consumer().pending().remove(id);
@@ -124,7 +119,7 @@ public final class StreamGroup {
         }
     }
 
-    /** Forgets that an entry is pending; whether it was. */
+    /** Removes an entry from the PEL. Returns true if it was pending. */
     public boolean acknowledge(StreamId id) {
         StreamDelivery delivery = pending.remove(id);
         if (delivery == null) {
@@ -136,7 +131,7 @@ public final class StreamGroup {
         return true;
     }
 
-    /** The same in {@code other}, which is a copy of the stream. */
+    /** Returns a copy of this group that belongs to {@code other}, a copy of the stream. */
     StreamGroup copyTo(StreamValue other) {
         StreamGroup copy = new StreamGroup(other, lastId, entriesRead);
         for (StreamConsumer consumer : consumers.values()) {

@@ -3,20 +3,20 @@ package io.clusterjar.store;
 import io.clusterjar.protocol.Args;
 
 /**
- * A run of a stream's entries in one listpack, in Redis' own layout. Ids are kept as differences to the node's id,
- * which is that of its first entry; field names are left out where they are those of the first entry, the master.
+ * Consecutive stream entries in one listpack, in Redis' layout. IDs are stored as deltas from the node's ID, which is
+ * that of its first entry. Field names are omitted if they equal those of the master entry.
  *
  * <pre>
  *   master: live entries | deleted entries | number of fields | field ... | 0
- *   entry:  flags | ms difference | seq difference | [number of fields] | [field,] value ... | number of these parts
+ *   entry:  flags | ms delta | seq delta | [number of fields] | [field,] value ... | number of these elements
  * </pre>
  *
- * <p>A deleted entry stays where it is, with a flag, until no entry of the node lives.
+ * <p>A deleted entry is only flagged. The node is removed when it has no live entries.
  */
 final class StreamNode {
     static final int DELETED = 1;
     static final int SAME_FIELDS = 2;
-    /** Flags and the two parts of the id. */
+    /** The flags and the two ID deltas. */
     static final int FIXED_PARTS = 3;
 
     private final StreamId id;
@@ -29,7 +29,7 @@ final class StreamNode {
         this.pack = pack;
     }
 
-    /** A node without entries whose master has the fields of {@code words}: every other one from {@code from} on. */
+    /** Creates an empty node whose master fields are every second argument, starting at {@code from}. */
     static StreamNode create(StreamId id, Args words, int from) {
         Listpack pack = new Listpack();
         pack.append(0);
@@ -54,22 +54,20 @@ final class StreamNode {
         return new StreamNode(id, pack.copy());
     }
 
-    /** How many entries live. */
     long live() {
         return pack.integer(pack.first());
     }
 
-    /** How many entries are marked as deleted. */
     long deleted() {
         return pack.integer(pack.next(pack.first()));
     }
 
-    /** How many fields the master has. */
+    /** Returns the number of master fields. */
     int fieldCount() {
         return (int) pack.integer(fieldCountAt());
     }
 
-    /** Where the master's first field is, or its end mark when it has none. */
+    /** Returns the position of the first master field, or of the terminator if there is none. */
     int firstField() {
         return pack.next(fieldCountAt());
     }
@@ -78,7 +76,7 @@ final class StreamNode {
         return pack.next(pack.next(pack.first()));
     }
 
-    /** Where the first entry's flags are; {@link Listpack#NONE} when there is no entry. */
+    /** Returns the position of the first entry's flags, or {@link Listpack#NONE}. */
     int firstEntry() {
         int at = firstField();
         for (int i = fieldCount(); i > 0; i--) {
@@ -87,9 +85,7 @@ final class StreamNode {
         return pack.next(at);
     }
 
-    /**
-     * Where the entry that has its flags at {@code at} ends: the flags of the one after it, or {@link Listpack#NONE}.
-     */
+    /** Returns the position of the entry after the one at {@code at}, or {@link Listpack#NONE}. */
     int after(int at) {
         boolean same = (pack.integer(at) & SAME_FIELDS) != 0;
         int part = pack.next(pack.next(pack.next(at)));
@@ -106,7 +102,7 @@ final class StreamNode {
         return pack.next(part);
     }
 
-    /** The id of the entry that has its flags at {@code at}. */
+    /** Returns the ID of the entry whose flags are at {@code at}. */
     StreamId idAt(int at) {
         int msAt = pack.next(at);
         return new StreamId(id.ms() + pack.integer(msAt), id.seq() + pack.integer(pack.next(msAt)));
@@ -116,7 +112,7 @@ final class StreamNode {
         return (pack.integer(at) & DELETED) != 0;
     }
 
-    /** The id of the last entry, deleted or not. */
+    /** Returns the ID of the last entry, even if it is deleted. */
     StreamId lastId() {
         int at = pack.last();
         for (long parts = pack.integer(at); parts > 0; parts--) {
@@ -125,7 +121,7 @@ final class StreamNode {
         return idAt(at);
     }
 
-    /** Adds an entry with the fields and values of {@code words} from {@code from} on. */
+    /** Appends an entry with the field-value pairs of {@code args}, starting at {@code from}. */
     void append(StreamId entry, Args words, int from) {
         pack.replace(pack.first(), live() + 1);
         int fields = (words.count() - from) / 2;
@@ -159,12 +155,12 @@ final class StreamNode {
         return true;
     }
 
-    /** Marks the entry that has its flags at {@code at} as deleted, which it is not yet. Does not count it. */
+    /** Flags a live entry as deleted. The caller must also call {@link #countDeleted}. */
     void mark(int at) {
         pack.replace(at, pack.integer(at) | DELETED);
     }
 
-    /** Counts {@code deletions} entries that were marked. */
+    /** Updates the master entry's counts after entries were flagged. */
     void countDeleted(long deletions) {
         long liveBefore = live();
         long deletedBefore = deleted();

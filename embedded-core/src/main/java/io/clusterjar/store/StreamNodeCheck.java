@@ -1,6 +1,6 @@
 package io.clusterjar.store;
 
-/** What the parts of a stream's node must be like, checked before anybody relies on it. */
+/** Validates the structure of a stream node from an untrusted source. */
 final class StreamNodeCheck {
     private final Listpack pack;
     private int at;
@@ -10,7 +10,7 @@ final class StreamNodeCheck {
         at = pack.first();
     }
 
-    /** Checks a whole node, whose listpack was checked as such. */
+    /** Validates a node whose listpack is already known to be well-formed. */
     static void check(Listpack pack) {
         new StreamNodeCheck(pack).node();
     }
@@ -34,7 +34,7 @@ final class StreamNodeCheck {
         }
     }
 
-    /** Passes one entry; whether it lives. */
+    /** Validates and skips one entry. Returns true if it is live. */
     private boolean entry(long masterFields) {
         long flags = number();
         number();

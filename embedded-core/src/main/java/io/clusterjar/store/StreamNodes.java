@@ -3,7 +3,7 @@ package io.clusterjar.store;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a stream in the order of their ids: found by id in logarithmic time, taken from the head at no cost. */
+/** The nodes of a stream, sorted by ID. Lookup takes logarithmic time, and removing the oldest node constant time. */
 final class StreamNodes {
     private @Nullable StreamNode[] nodes = new StreamNode[2];
     private int head;
@@ -14,7 +14,7 @@ final class StreamNodes {
         return count;
     }
 
-    /** The node at {@code index}, 0 being that of the oldest entries. */
+    /** Returns a node by index, oldest first. */
     StreamNode get(int index) {
         StreamNode node = nodes[head + index];
         if (index < 0 || index >= count || node == null) {
@@ -23,7 +23,6 @@ final class StreamNodes {
         return node;
     }
 
-    /** Adds a node after all others. */
     void add(StreamNode node) {
         if (head + count == nodes.length) {
             @Nullable StreamNode[] larger = count * 2 > nodes.length ? new StreamNode[nodes.length * 2] : nodes;
@@ -64,7 +63,7 @@ final class StreamNodes {
         }
     }
 
-    /** The last node whose id is not after {@code id}; -1 when all are. */
+    /** Returns the index of the last node whose ID is at most {@code id}, or -1. */
     int floor(StreamId id) {
         int low = 0;
         int high = count - 1;
@@ -79,7 +78,7 @@ final class StreamNodes {
         return high;
     }
 
-    /** How many nodes Redis' radix tree over the ids of these nodes has. */
+    /** Returns the node count of the radix tree that Redis would use for these IDs. */
     long radixTreeNodes() {
         byte[][] ids = new byte[count][];
         for (int i = 0; i < count; i++) {

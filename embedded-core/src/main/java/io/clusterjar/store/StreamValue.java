@@ -9,21 +9,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log of entries with growing ids, and the groups that read it. Entries lie in nodes of some hundred each, which are
+ * A stream: entries with increasing IDs, and consumer groups. Entries are stored in nodes of about a hundred, which are
  * the unit of approximate trimming.
  */
 public final class StreamValue extends Value {
-    /** The most that a node may hold, whatever the configuration says, in bytes. */
+    /** Hard limit on the size of a node, regardless of the configuration. */
     public static final long MAX_NODE_BYTES = 1L << 30;
 
     private static final int OBJECT_BYTES = 200;
     private static final int NODE_BYTES = 48;
-    /** A delivery and its id, in the trees of its group and its consumer. */
+    /** Heap size of a pending entry and its ID in the maps of its group and consumer. */
     private static final int DELIVERY_BYTES = 136;
 
     private final StreamNodes nodes = new StreamNodes();
     private final TreeMap<byte[], StreamGroup> groups = new TreeMap<>(Bytes::compare);
-    /** How many entries are pending in all groups. */
+    /** Pending entries in all groups. */
     private long pending;
     /** The memory that Redis would use for all groups. */
     private long redisGroupBytes;
@@ -34,7 +34,7 @@ public final class StreamValue extends Value {
     private StreamId maxDeletedId = StreamId.MIN;
     private long entriesAdded;
 
-    /** An empty stream, which unlike other collections a key may hold. */
+    /** Creates an empty stream. Unlike other collections, a stream may be stored while empty. */
     public StreamValue() {}
 
     @Override
@@ -52,7 +52,7 @@ public final class StreamValue extends Value {
         return RedisSizes.OBJECT + RedisSizes.STREAM + nodes.redisBytes() + redisGroupBytes;
     }
 
-    /** The nodes between the first and the last are taken to be like these two. */
+    /** Estimates the size of all nodes from the first and the last. */
     @Override
     public long memoryBytes() {
         int count = nodes.count();
@@ -80,49 +80,44 @@ public final class StreamValue extends Value {
         return copy;
     }
 
-    // ---- counters
 
-    /** How many entries it has. */
     public long length() {
         return length;
     }
 
-    /** The greatest id that was ever given, whether its entry is still there or not. */
+    /** Returns the highest ID ever added, even if its entry was deleted. */
     public StreamId lastId() {
         return lastId;
     }
 
-    /** Sets the greatest id that counts as given. */
     public void lastId(StreamId id) {
         lastId = id;
     }
 
-    /** The id of the first entry; {@code 0-0} when there is none. */
+    /** Returns the ID of the first entry, or {@code 0-0} if there is none. */
     public StreamId firstId() {
         return firstId;
     }
 
-    /** The greatest id of an entry that was deleted one by one, not by trimming. */
+    /** Returns the highest ID that was deleted individually, not by trimming. */
     public StreamId maxDeletedId() {
         return maxDeletedId;
     }
 
-    /** Sets the greatest id that counts as deleted. */
     public void maxDeletedId(StreamId id) {
         maxDeletedId = id;
     }
 
-    /** How many entries were ever added. */
+    /** Returns the number of entries ever added. */
     public long entriesAdded() {
         return entriesAdded;
     }
 
-    /** Sets how many entries count as added. */
     public void entriesAdded(long count) {
         entriesAdded = count;
     }
 
-    /** The length and what was counted, as a file says them. */
+    /** Sets the metadata that was read from an RDB. */
     public void restore(long length, StreamId lastId, StreamId firstId, StreamId maxDeletedId, long entriesAdded) {
         this.length = length;
         this.lastId = lastId;
@@ -131,27 +126,24 @@ public final class StreamValue extends Value {
         this.entriesAdded = entriesAdded;
     }
 
-    // ---- nodes, as files have them
 
-    /** How many nodes it has. */
     public int nodeCount() {
         return nodes.count();
     }
 
-    /** The id that node {@code index} is found by. */
     public StreamId nodeId(int index) {
         return nodes.get(index).id();
     }
 
-    /** The entries of node {@code index}, encoded; not to be changed. */
+    /** Returns the listpack of a node, for reading. */
     public Listpack nodePack(int index) {
         return nodes.get(index).pack();
     }
 
     /**
-     * Adds a node as a file has it, with everything in it checked.
+     * Validates and appends a node from an RDB.
      *
-     * @throws CorruptEncoding when the listpack is no node, or its id does not come after that of the node before
+     * @throws CorruptEncoding if the node is malformed or its ID is not greater than that of the previous node
      */
     public void addNode(StreamId id, Listpack pack) {
         if (nodes.count() > 0 && !id.isAfter(nodes.get(nodes.count() - 1).id())) {
@@ -161,7 +153,7 @@ public final class StreamValue extends Value {
         nodes.add(new StreamNode(id, pack));
     }
 
-    /** How many entries the nodes have, as they say themselves. */
+    /** Returns the sum of the live counts in the node headers. */
     public long countEntries() {
         long count = 0;
         for (int i = 0; i < nodes.count(); i++) {
@@ -170,43 +162,41 @@ public final class StreamValue extends Value {
         return count;
     }
 
-    /** How many nodes Redis' radix tree over the same nodes has. */
+    /** Returns the node count of the radix tree that Redis would use. */
     public long radixTreeNodes() {
         return nodes.radixTreeNodes();
     }
 
-    // ---- entries
 
-    /** A cursor before the first entry from {@code start} to {@code end}, or after the last when {@code reverse}. */
+    /** Returns a cursor over an inclusive ID range, positioned before its first result. */
     public StreamCursor cursor(StreamId start, StreamId end, boolean reverse) {
         return new StreamCursor(nodes, start, end, reverse);
     }
 
-    /** The id of the first or the last entry that is there, or null. */
+    /** Returns the ID of the first or last live entry, or null. */
     public @Nullable StreamId edge(boolean first) {
         StreamCursor cursor = cursor(StreamId.MIN, StreamId.MAX, !first);
         return cursor.next() ? cursor.id() : null;
     }
 
-    /** The id of the first entry, be it deleted; the greatest id when there is no node at all. */
+    /** Returns the ID of the first stored entry, even if it is deleted, or the maximum ID if there are no nodes. */
     public StreamId firstKeptId() {
         return nodes.count() == 0
                 ? StreamId.MAX
                 : nodes.get(0).idAt(nodes.get(0).firstEntry());
     }
 
-    /** Whether the entry is there. */
     public boolean contains(StreamId id) {
         StreamCursor cursor = cursor(id, id, false);
         return cursor.next();
     }
 
     /**
-     * Adds an entry with the fields and values of {@code words} from {@code from} on.
+     * Appends an entry with the field-value pairs of {@code args}, starting at {@code from}.
      *
-     * @param id greater than {@link #lastId()}
-     * @param maxBytes how long a node may become; 0 for no limit
-     * @param maxEntries how many entries a node may get; 0 for no limit
+     * @param id must be greater than {@link #lastId()}
+     * @param maxBytes the maximum size of a node, or 0 for no limit
+     * @param maxEntries the maximum entries per node, or 0 for no limit
      */
     public void append(StreamId id, Args words, int from, long maxBytes, long maxEntries) {
         long bytes = 0;
@@ -240,7 +230,7 @@ public final class StreamValue extends Value {
                 || (maxEntries > 0 && node.live() + node.deleted() >= maxEntries);
     }
 
-    /** Deletes an entry; whether it was there. */
+    /** Deletes an entry. Returns true if it existed. */
     public boolean delete(StreamId id) {
         int index = nodes.floor(id);
         if (index < 0) {
@@ -275,14 +265,12 @@ public final class StreamValue extends Value {
         firstId = first == null ? StreamId.MIN : first;
     }
 
-    // ---- trimming
 
     /**
-     * Deletes the oldest entries until {@code maxLength} are left.
+     * Deletes the oldest entries until {@code maxLength} remain, and returns the number deleted.
      *
-     * @param wholeNodes deletes only nodes all of whose entries go
-     * @param limit how many entries may go; 0 for no limit
-     * @return how many went
+     * @param approximate true to delete whole nodes only
+     * @param limit the maximum entries to delete, or 0 for no limit
      */
     public long trimToLength(long maxLength, boolean wholeNodes, long limit) {
         long before = length;
@@ -305,11 +293,10 @@ public final class StreamValue extends Value {
     }
 
     /**
-     * Deletes the entries whose ids are less than {@code minId}.
+     * Deletes the entries with IDs below {@code minId}, and returns the number deleted.
      *
-     * @param wholeNodes deletes only nodes all of whose entries go
-     * @param limit how many entries may go; 0 for no limit
-     * @return how many went
+     * @param approximate true to delete whole nodes only
+     * @param limit the maximum entries to delete, or 0 for no limit
      */
     public long trimToId(StreamId minId, boolean wholeNodes, long limit) {
         long before = length;
@@ -331,7 +318,7 @@ public final class StreamValue extends Value {
         return trimmed(before);
     }
 
-    /** Marks entries of {@code node} as deleted: those before {@code minId}, and no more than {@code most}. */
+    /** Flags up to {@code max} entries of a node that are before {@code minId} as deleted. */
     private void trimNode(StreamNode node, StreamId minId, long most) {
         long marked = 0;
         int at = node.firstEntry();
@@ -353,26 +340,24 @@ public final class StreamValue extends Value {
         return before - length;
     }
 
-    // ---- groups
 
-    /** The groups by name, in the order of the names' bytes; not to be changed. */
+    /** Returns an unmodifiable map of the groups, sorted by name. */
     public NavigableMap<byte[], StreamGroup> groups() {
         return Collections.unmodifiableNavigableMap(groups);
     }
 
-    /** The group of that name, or null. */
     public @Nullable StreamGroup group(byte[] name) {
         return groups.get(name);
     }
 
-    /** Adds a group, whose name is not taken. */
+    /** Adds a group. The name must be unused. */
     public StreamGroup addGroup(byte[] name, StreamId lastId, long entriesRead) {
         StreamGroup group = new StreamGroup(this, lastId, entriesRead);
         groups.put(name, group);
         return group;
     }
 
-    /** Removes a group; whether it was there. */
+    /** Removes a group. Returns true if it existed. */
     public boolean removeGroup(byte[] name) {
         StreamGroup group = groups.remove(name);
         pending -= group == null ? 0 : group.pending().size();
@@ -385,12 +370,12 @@ public final class StreamValue extends Value {
         redisGroupBytes += deltaBytes;
     }
 
-    /** Says that more entries are pending in a group, or fewer. */
+    /** Records a change in the number of pending entries of a group. */
     void pendingChanged(int more) {
         pending += more;
     }
 
-    /** Says that {@code id}, which comes after what the group got last, is delivered to it. */
+    /** Advances a group's last delivered ID to {@code id} and updates its read counter. */
     public void advance(StreamGroup group, StreamId id) {
         if (group.entriesRead() != StreamGroup.UNKNOWN && !hasTombstonesFrom(group.lastId())) {
             group.entriesRead(group.entriesRead() + 1);
@@ -400,7 +385,7 @@ public final class StreamValue extends Value {
         group.lastId(id);
     }
 
-    /** How many entries the group has not been given yet; empty where that cannot be told without counting. */
+    /** Returns the number of entries not yet delivered to a group, or empty if that would require counting. */
     public OptionalLong lag(StreamGroup group) {
         if (length == 0) {
             return OptionalLong.of(0);
@@ -412,14 +397,14 @@ public final class StreamValue extends Value {
         return read == StreamGroup.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(entriesAdded - read);
     }
 
-    /** Whether an entry may have been deleted between {@code start} and the end. */
+    /** Returns true if an entry from {@code start} on may have been deleted. */
     private boolean hasTombstonesFrom(StreamId start) {
         return length != 0 && !maxDeletedId.isZero() && !start.isAfter(maxDeletedId);
     }
 
     /**
-     * How many entries were ever added up to {@code id}, where that can be told without counting: at the ends, and as
-     * long as nothing was deleted in between; else {@link StreamGroup#UNKNOWN}.
+     * Returns the number of entries ever added up to {@code id}, or {@link StreamGroup#UNKNOWN}. The number is known at
+     * the last ID, and up to the first ID if no later entry was deleted.
      */
     public long estimateEntriesUpTo(StreamId id) {
         if (entriesAdded == 0) {

@@ -7,38 +7,38 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A byte string, in one of the three forms that Redis reports: an integer kept as a {@code long}, a short string that
- * never grew ({@code embstr}), or a buffer that may grow ({@code raw}).
+ * A byte string in one of the three encodings that Redis reports: a {@code long} ({@code int}), a short unmodified
+ * string ({@code embstr}), or a growable buffer ({@code raw}).
  *
- * <p>What a client stores takes the smallest form that shows the same bytes; a change in place makes it {@code raw},
- * counting makes it an integer again.
+ * <p>A stored string gets the smallest encoding that reproduces its bytes. In-place modification makes it {@code raw},
+ * and an increment makes it an integer again.
  */
 public final class StringValue extends Value {
-    /** Buffers grow twofold up to here, then by as much at a time. */
+    /** Buffers double up to this size, then grow by this amount. */
     private static final int GROWTH_MAX_BYTES = 1024 * 1024;
-    /** The most spare room that Redis adds to a growing sparse HyperLogLog. */
+    /** The maximum spare capacity that Redis adds to a growing sparse HyperLogLog. */
     private static final int SPLICE_GROWTH_MAX_BYTES = 300;
 
-    /** This object, and the head of its buffer. */
+    /** Heap overhead of this object and the array header. */
     private static final int OBJECT_BYTES = 64;
 
     private static final int SHARED_INTEGERS = 10_000;
-    /** In the place of the buffer it says that this is an integer. No other string has this very array. */
+    /** Marker for {@link #bytes}, compared by identity: the value is an integer. */
     private static final byte[] INTEGER = {};
-    /** In the place of the buffer it says that the bytes are in the page of its entry. */
+    /** Marker for {@link #bytes}: the bytes are in the entry's page. */
     private static final byte[] PAGE = {};
-    /** In the place of the buffer it says that the bytes are in chunks. */
+    /** Marker for {@link #bytes}: the bytes are in {@link #chunks}. */
     private static final byte[] CHUNKED = {};
-    /** Set beside the length of a string that has a buffer of its own, to be changed in place. */
+    /** Flag in {@link #word}: the string owns its buffer and may modify it in place. */
     private static final long EDITED = 1L << 32;
-    /** Set beside the length of a string whose bytes are a copy of what is elsewhere, where its entry finds them. */
+    /** Flag in {@link #word}: the bytes are a temporary copy of the entry's off-heap value. */
     private static final long BROUGHT = 1L << 33;
 
     private byte[] bytes;
     private int offset;
-    /** The integer itself, or how many bytes it shows; {@link #EDITED} is set beside them when the buffer is its own. */
+    /** The integer value, or the length combined with flags. */
     private long word;
-    /** The bytes of a long string that has changed, null when {@link #bytes} holds them. */
+    /** The bytes of a long modified string, otherwise null. */
     private @Nullable Chunks chunks;
     /** The capacity that Redis would have requested when the string last grew, or 0 if it never grew. */
     private int redisCapacity;
@@ -49,20 +49,20 @@ public final class StringValue extends Value {
         this.word = word;
     }
 
-    /** What shows the string that {@code entry} holds in its page. */
+    /** Creates a view of the string in an entry's page. */
     StringValue(KeyEntry entry) {
         bytes = PAGE;
         home(entry);
     }
 
-    /** Says of a string with a buffer of its own that this is a copy of what {@code entry} has elsewhere. */
+    /** Marks this string as a temporary copy of an entry's off-heap value. */
     StringValue broughtFor(KeyEntry entry) {
         word = BROUGHT | lengthBytes();
         home(entry);
         return this;
     }
 
-    /** Turns to an integer of its entry. */
+    /** Points this view at the entry's integer. */
     StringValue show(long integer) {
         if (bytes != INTEGER) {
             bytes = INTEGER;
@@ -71,7 +71,7 @@ public final class StringValue extends Value {
         return this;
     }
 
-    /** Turns to a part of its entry's page. */
+    /** Points this view at a range of the entry's page. */
     StringValue show(int offset, int lengthBytes) {
         if (bytes != PAGE) {
             bytes = PAGE;
@@ -82,41 +82,39 @@ public final class StringValue extends Value {
     }
 
     /**
-     * What a client stores: an integer when the bytes show one. The source is not copied before the string is stored or
-     * changed, and must stay as it is until then.
+     * Creates a string, encoded as an integer if possible. The source is copied only when the string is stored or
+     * modified, and must not change before then.
      */
     public static StringValue of(byte[] source, int offset, int lengthBytes) {
         if (IntegerText.looksLikeInteger(source, offset, lengthBytes)) {
             try {
                 return of(Numbers.parseLong(source, offset, lengthBytes));
             } catch (NotANumber tooLarge) {
-                // twenty digits that are out of range: a string like others
+                // Out of range for a long: store it as a string.
             }
         }
         return new StringValue(source, offset, lengthBytes);
     }
 
-    /** As {@link #of(byte[], int, int)}, all bytes of {@code source}. */
     public static StringValue of(byte[] source) {
         return of(source, 0, source.length);
     }
 
-    /** An integer. */
     public static StringValue of(long integer) {
         return new StringValue(INTEGER, 0, integer);
     }
 
-    /** A string that is no integer even if it looks like one. {@code own} must not be changed afterwards. */
+    /** Creates a string that is never encoded as an integer. The array must not change afterwards. */
     public static StringValue text(byte[] own) {
         return new StringValue(own, 0, own.length);
     }
 
-    /** The same of a part of {@code own}. */
+    /** Like {@link #text(byte[])}, for a range of the array. */
     public static StringValue text(byte[] own, int offset, int lengthBytes) {
         return new StringValue(own, offset, lengthBytes);
     }
 
-    /** Zeros, ready to be written over. */
+    /** Creates a writable string of zero bytes. */
     public static StringValue zeros(int lengthBytes) {
         StringValue zeros = raw(Bytes.EMPTY);
         zeros.widen(lengthBytes);
@@ -124,7 +122,7 @@ public final class StringValue extends Value {
         return zeros;
     }
 
-    /** A string that is {@code raw} whatever it shows and however short it is. {@code own} is kept, not copied. */
+    /** Creates a string in the {@code raw} encoding that takes ownership of the array. */
     public static StringValue raw(byte[] own) {
         return new StringValue(own, 0, EDITED | own.length);
     }
@@ -139,17 +137,17 @@ public final class StringValue extends Value {
         return isInteger() ? "int" : isEdited() || lengthBytes() > RedisSizes.EMBEDDED_MAX_BYTES ? "raw" : "embstr";
     }
 
-    /** Whether it is kept as an integer; then {@link #integer()} holds it, else {@link #buffer()}. */
+    /** Returns true if the value is in {@link #integer()}, and false if it is in {@link #buffer()}. */
     public boolean isInteger() {
         return bytes == INTEGER;
     }
 
-    /** The integer that it is kept as. */
+    /** Returns the value in the integer encoding, otherwise 0. */
     public long integer() {
         return isInteger() ? word : 0;
     }
 
-    /** The integer that it shows, whatever its form; throws {@link NotANumber} when it shows none. */
+    /** Returns the value as an integer in any encoding, or throws {@link NotANumber}. */
     public long parseInteger() {
         if (isInteger()) {
             return word;
@@ -161,30 +159,29 @@ public final class StringValue extends Value {
     }
 
     /**
-     * Where the bytes are of a string that is not kept as an integer: {@link #lengthBytes()} from {@link #offset()} on.
-     * For reading, until the next change of the database. One that {@link #isChunked()} is put together for it.
+     * Returns the array in which a non-integer string starts at {@link #offset()}. It is read-only and valid until the
+     * database changes. A string that {@link #isChunked()} is copied.
      */
     public byte[] buffer() {
         KeyEntry entry = home();
         return bytes == PAGE && entry != null ? entry.page() : chunks != null ? toBytes() : bytes;
     }
 
-    /** Whether it is so long that {@link #forEachPart} costs less than {@link #buffer()}. */
+    /**
+     * Returns true if the string is stored in chunks, so that {@link #forEachPart} is cheaper than {@link #buffer()}.
+     */
     public boolean isChunked() {
         return chunks != null;
     }
 
-    /** Sees a part of a string. */
+    /** Receives consecutive parts of a string. */
     @FunctionalInterface
     public interface Visitor {
-        /** Whether to go on. {@code buffer} must not be changed. */
+        /** Returns false to stop. Must not modify {@code buffer}. */
         boolean visit(byte[] buffer, int offset, int length);
     }
 
-    /**
-     * Visits the bytes from {@code from} to {@code end}, which is not included, in order and in parts, until the visit
-     * says false.
-     */
+    /** Visits the bytes from {@code from} (inclusive) to {@code end} (exclusive) until the visitor returns false. */
     public void forEachPart(int from, int end, Visitor visitor) {
         if (chunks != null) {
             chunks.forEach(from, end, visitor);
@@ -195,12 +192,11 @@ public final class StringValue extends Value {
         }
     }
 
-    /** The byte at {@code at}, from 0 to {@link #lengthBytes()} - 1. */
     public byte byteAt(int at) {
         return chunks != null ? chunks.get(at) : isInteger() ? toBytes()[at] : buffer()[offset + at];
     }
 
-    /** Changes the byte at {@code at} of a string that was made {@link #widen wide} enough. */
+    /** Sets one byte. The string must have been prepared with {@link #widen}. */
     public void setByte(int at, byte value) {
         if (chunks != null) {
             chunks.put(at, value);
@@ -209,27 +205,28 @@ public final class StringValue extends Value {
         }
     }
 
-    /** Where the string begins in {@link #buffer()}. */
     public int offset() {
         return offset;
     }
 
-    /** The bytes that it shows, from 0 on, for reading; there may be more behind {@link #lengthBytes()}. */
+    /** Returns the bytes from index 0, for reading. The array may be longer than {@link #lengthBytes()}. */
     public byte[] array() {
         return isEdited() && chunks == null ? bytes : toBytes();
     }
 
-    /** How many bytes it shows. */
     public int lengthBytes() {
         return isInteger() ? IntegerText.digits(word) : (int) word;
     }
 
-    /** How many bytes it has room for where it is. */
+    /** Returns the length that the string can reach without reallocation. */
     public int capacityBytes() {
         return isEdited() && chunks == null ? bytes.length : lengthBytes();
     }
 
-    /** How much memory a string, null when it is missing, may need to get {@code count} bytes and become so long. */
+    /**
+     * Returns an upper bound on the memory needed to write {@code count} bytes and grow a string to
+     * {@code lengthBytes}. A null value is a missing key.
+     */
     public static long roomToGrow(@Nullable StringValue value, long lengthBytes, int count) {
         boolean chunked = value != null && value.isChunked();
         if (!chunked && lengthBytes <= Math.max(Chunks.BYTES, value == null ? 0 : value.capacityBytes())) {
@@ -254,7 +251,7 @@ public final class StringValue extends Value {
         return OBJECT_BYTES + (chunks != null ? chunks.capacityBytes() : isEdited() ? bytes.length : 0);
     }
 
-    /** Its bytes, copied. */
+    /** Returns a copy of the bytes. */
     public byte[] toBytes() {
         if (isInteger()) {
             return Long.toString(word).getBytes(java.nio.charset.StandardCharsets.ISO_8859_1);
@@ -262,7 +259,7 @@ public final class StringValue extends Value {
         return toBytes(0, (int) word);
     }
 
-    /** {@code count} of its bytes from {@code from} on, copied. */
+    /** Returns a copy of a range. */
     public byte[] toBytes(int from, int count) {
         if (chunks == null) {
             int start = isInteger() ? from : offset + from;
@@ -278,7 +275,7 @@ public final class StringValue extends Value {
         return all;
     }
 
-    /** Whether it is an integer of those that Redis has once for all keys. */
+    /** Returns true for an integer that Redis may share between keys. */
     public boolean isSmallInteger() {
         return isInteger() && isSmall(word);
     }
@@ -288,12 +285,12 @@ public final class StringValue extends Value {
         return integer >= 0 && integer < SHARED_INTEGERS;
     }
 
-    /** Whether it has a buffer of its own, which may be changed in place: {@code raw} for good. */
+    /** Returns true if the string owns a buffer that may be modified in place. */
     boolean isEdited() {
         return !isInteger() && (word & EDITED) != 0;
     }
 
-    /** Whatever changes it gives it bytes of its own. */
+    /** Does nothing, because each mutator copies the bytes itself. */
     @Override
     public void edit() {}
 
@@ -302,7 +299,7 @@ public final class StringValue extends Value {
         return bytes == PAGE || !isInteger() && (word & BROUGHT) != 0;
     }
 
-    /** Itself, with bytes that are its own. */
+    /** Ensures that this string owns its bytes, and returns it. */
     StringValue own() {
         if (!isInteger() && !isEdited()) {
             become(toBytes());
@@ -310,7 +307,7 @@ public final class StringValue extends Value {
         return this;
     }
 
-    /** Takes over the bytes of {@code other} if that costs no new buffer; whether it did. */
+    /** Overwrites this string with {@code other} if the existing buffer is suitable. Returns true if it did. */
     boolean takes(StringValue other) {
         int length = other.lengthBytes();
         if (!isEdited() || chunks != null || other.isEdited() || length > bytes.length || length < bytes.length / 2) {
@@ -318,14 +315,14 @@ public final class StringValue extends Value {
         }
         System.arraycopy(other.buffer(), other.offset, bytes, 0, length);
         if (length < lengthBytes()) {
-            Arrays.fill(bytes, length, lengthBytes(), (byte) 0); // behind the end there are zeros, always
+            Arrays.fill(bytes, length, lengthBytes(), (byte) 0); // bytes after the end are always zero
         }
         word = EDITED | length;
         redisCapacity = 0;
         return true;
     }
 
-    /** Becomes an integer. */
+    /** Replaces the value with an integer. */
     public void set(long value) {
         bytes = INTEGER;
         chunks = null;
@@ -338,12 +335,11 @@ public final class StringValue extends Value {
         }
     }
 
-    /** Adds bytes at the end. */
     public void append(byte[] source, int offset, int count) {
         overwrite(lengthBytes(), source, offset, count);
     }
 
-    /** Writes bytes over what is there, from {@code position} on; a gap before it is filled with zeros. */
+    /** Overwrites bytes at {@code position}, padding any gap with zeros. */
     public void overwrite(int position, byte[] source, int offset, int count) {
         widen(position + count);
         if (chunks != null) {
@@ -353,7 +349,7 @@ public final class StringValue extends Value {
         }
     }
 
-    /** Becomes {@code raw} and at least {@code minLengthBytes} long, zeros at the end, ready to be written to. */
+    /** Makes the string {@code raw} and writable, and pads it with zeros to at least {@code minLengthBytes}. */
     public void widen(int minLengthBytes) {
         redisCapacity = RedisSizes.grownCapacity(redisCapacity, lengthBytes(), minLengthBytes, GROWTH_MAX_BYTES);
         int length = Math.max(lengthBytes(), minLengthBytes);
@@ -378,7 +374,7 @@ public final class StringValue extends Value {
         become(CHUNKED, wider, length);
     }
 
-    /** Puts {@code count} bytes in the place of {@code oldCount} bytes at {@code position}; what follows moves. */
+    /** Replaces {@code oldCount} bytes at {@code position} with {@code count} bytes, and shifts the rest. */
     public void splice(int position, int oldCount, byte[] source, int offset, int count) {
         int end = lengthBytes();
         int delta = count - oldCount;
@@ -387,12 +383,12 @@ public final class StringValue extends Value {
         System.arraycopy(target, position + oldCount, target, position + count, end - position - oldCount);
         System.arraycopy(source, offset, target, position, count);
         if (delta < 0) {
-            Arrays.fill(target, end + delta, end, (byte) 0); // behind the end there are zeros, always
+            Arrays.fill(target, end + delta, end, (byte) 0); // bytes after the end are always zero
             word = EDITED | end + delta;
         }
     }
 
-    /** Becomes {@code raw} with other bytes. {@code own} is kept, not copied. */
+    /** Replaces the content, takes ownership of the array, and makes the string {@code raw}. */
     public void become(byte[] own) {
         redisCapacity = 0;
         become(own, null, own.length);
@@ -405,13 +401,13 @@ public final class StringValue extends Value {
         word = EDITED | lengthBytes;
         KeyEntry entry = home();
         if (entry != null) {
-            home(null); // from now on the entry holds this very object
+            home(null); // from now on the entry stores this object
             entry.release();
             entry.store(this);
         }
     }
 
-    /** As {@link #widen}, but in one buffer, which is returned to be written to: for strings that are not very long. */
+    /** Like {@link #widen}, but uses a single buffer and returns it for writing. For strings of moderate length. */
     public byte[] growTo(int minLengthBytes) {
         int length = lengthBytes();
         byte[] own = isEdited() && chunks == null ? bytes : toBytes();

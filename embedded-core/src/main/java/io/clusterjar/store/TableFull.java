@@ -1,13 +1,12 @@
 package io.clusterjar.store;
 
 /**
- * A table has all the pages that it can number. Unlike other want of memory it is told before anything has changed, so
- * the value is whole.
+ * Thrown when a table has reached its maximum number of pages. Unlike other out-of-memory errors, it occurs before any
+ * modification, so the value stays consistent.
  */
 public final class TableFull extends OutOfMemoryError {
     private static final long serialVersionUID = 1L;
 
-    /** There are {@code pages}, and no more. */
     public TableFull(int pages) {
         super("more than " + pages + " pages for one table");
     }

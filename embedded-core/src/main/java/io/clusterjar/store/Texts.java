@@ -3,11 +3,11 @@ package io.clusterjar.store;
 import io.clusterjar.base.Bytes;
 
 /**
- * Bytes with their length before them, as they stand in pages.
+ * The format of length-prefixed byte strings in pages.
  *
  * <pre>
- *   | length, 1 byte | bytes |   up to 254 bytes
- *   | 255 | length, 4 bytes | bytes |   more
+ *   | length, 1 byte | bytes |          up to 254 bytes
+ *   | 255 | length, 4 bytes | bytes |   longer
  * </pre>
  */
 final class Texts {
@@ -16,12 +16,11 @@ final class Texts {
 
     private Texts() {}
 
-    /** How much room {@code length} bytes take. */
+    /** Returns the encoded size of {@code length} bytes. */
     static int room(int length) {
         return length < LONG ? 1 + length : Math.addExact(LONG_HEAD, length);
     }
 
-    /** Writes a part of {@code source} at {@code at}. */
     static void write(byte[] page, int at, byte[] source, int offset, int length) {
         if (length < LONG) {
             page[at] = (byte) length;
@@ -32,13 +31,11 @@ final class Texts {
         System.arraycopy(source, offset, page, begin(page, at), length);
     }
 
-    /** How many bytes there are at {@code at}. */
     static int length(byte[] page, int at) {
         int length = page[at] & 0xff;
         return length == LONG ? Bytes.intLe(page, at + 1) : length;
     }
 
-    /** Where they begin. */
     static int begin(byte[] page, int at) {
         return (page[at] & 0xff) == LONG ? at + LONG_HEAD : at + 1;
     }

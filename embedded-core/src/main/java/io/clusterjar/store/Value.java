@@ -2,27 +2,28 @@ package io.clusterjar.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a key holds. Changed in place by the node's own thread. */
+/**
+ * The value of a key. It is either an independent object or a view of bytes in its entry's page. Modified in place by
+ * the node's thread only.
+ */
 public abstract sealed class Value permits StringValue, ListValue, SetValue, HashValue, SortedSetValue, StreamValue {
-    /** The entry that shows it, null when it stands for itself. */
+    /** The entry that this value is a view of, or null for an independent object. */
     private @Nullable KeyEntry home;
 
-    /** Its type. */
     public abstract ValueType type();
 
-    /** Its encoding as {@code OBJECT ENCODING} names it. */
+    /** Returns the encoding as {@code OBJECT ENCODING} reports it. */
     public abstract String encoding();
 
     /**
-     * What it takes in this JVM, in bytes, told at once whatever its size: right to some percent, and a little behind for
-     * lists and streams whose elements are of very different lengths.
+     * Returns the heap use in constant time, accurate to a few percent. It is less accurate for lists and streams whose
+     * elements vary greatly in length.
      */
     public abstract long memoryBytes();
 
     /** Returns the memory that Redis would allocate for this value. Takes constant time. */
     abstract long redisBytes();
 
-    /** Says that it shows what {@code entry} holds in its page; null when it stands for itself from now on. */
     final void home(@Nullable KeyEntry entry) {
         home = entry;
     }
@@ -31,14 +32,13 @@ public abstract sealed class Value permits StringValue, ListValue, SetValue, Has
         return home;
     }
 
-    /** Whether it shows bytes in a page, where they may be overwritten when something is stored. */
+    /** Returns true for a view of page bytes, which the next write to the database may overwrite. */
     boolean isInPage() {
         return home != null;
     }
 
     /**
-     * To be called before any change: what shows bytes in a page gets its own, and from then on its entry holds this
-     * very object.
+     * Must be called before any modification. A view copies its bytes out of the page and becomes the entry's object.
      */
     public void edit() {
         KeyEntry entry = home;
@@ -49,15 +49,15 @@ public abstract sealed class Value permits StringValue, ListValue, SetValue, Has
         }
     }
 
-    /** Copies its bytes out of the page. */
+    /** Copies the bytes out of the page. */
     void ownBytes() {}
 
-    /** Its bytes if it can be kept in a page as they are, null when not. */
+    /** Returns the encoded bytes if the value can be stored inline, otherwise null. */
     @Nullable
     Slice packed() {
         return null;
     }
 
-    /** An independent value that shows the same, in the same encoding. */
+    /** Returns an independent copy in the same encoding. */
     public abstract Value copy();
 }

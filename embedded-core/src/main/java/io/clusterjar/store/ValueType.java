@@ -1,18 +1,12 @@
 package io.clusterjar.store;
 
-/** The types of values, named as {@code TYPE} names them. */
+/** The Redis data types. */
 public enum ValueType {
-    /** A byte string. */
     STRING("string"),
-    /** A list of byte strings. */
     LIST("list"),
-    /** A set of byte strings. */
     SET("set"),
-    /** Members in the order of their scores. */
     ZSET("zset"),
-    /** Fields and values. */
     HASH("hash"),
-    /** A log of entries. */
     STREAM("stream");
 
     private final String label;
@@ -21,7 +15,7 @@ public enum ValueType {
         this.label = label;
     }
 
-    /** As {@code TYPE} prints it. */
+    /** Returns the name that {@code TYPE} replies with. */
     public String label() {
         return label;
     }

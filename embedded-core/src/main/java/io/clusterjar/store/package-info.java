@@ -1,5 +1,9 @@
 /**
- * The key space by slot, expiry, and the value types with their encodings. Knows neither connections nor commands.
+ * The in-memory data set: databases, TTLs, the per-slot key index, and the value types with their encodings.
+ *
+ * <p>{@link Keyspace} holds the {@link Database}s of a node. A lookup returns a {@link KeyEntry}, which gives access to
+ * the {@link Value}. {@link Picture} takes point-in-time snapshots. This package must not depend on connections,
+ * commands or I/O.
  */
 @NullMarked
 package io.clusterjar.store;

@@ -22,20 +22,20 @@ import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.ChronicleMapBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** One map of pieces, and how full it is. */
+/** One Chronicle Map file of blobs, with its fill level. */
 final class BlobMap {
     private static final Logger LOG = LazyLogger.of(BlobMap.class);
 
-    /** How many times larger than planned parts of a map may become: some get more than their share. */
+    /** Chronicle's bloat factor, which allows for an uneven distribution of entries over segments. */
     private static final double UNEVENNESS = 3;
-    /** Under this number stands for how many pieces of what length it was made. */
+    /** Key of the record with the entry count and average size that the map was created for. */
     private static final long SIZE = -1;
-    /** Under this number, in a map that was closed in order, the greatest that was given, and how many bytes there are. */
+    /** Key of the record with the highest assigned ID and the byte count. Present only after a clean close. */
     private static final long SUMMARY = -2;
-    /** A full map is used again when so much of it is free. */
+    /** A full map is used again when one part in this many is free. */
     private static final int MUCH = 8;
 
-    /** The name of a file before it is complete. */
+    /** The name of a map file while it is being created. */
     static final String MAKING = "making.tmp";
 
     private final Path file;
@@ -44,7 +44,7 @@ final class BlobMap {
     private long last;
     private long bytes;
     private long count;
-    /** Whether it has failed to take a piece: it gets no more before it is opened again. */
+    /** True after a failed write. The map then accepts no more blobs until it is reopened. */
     private boolean refuses;
 
     private BlobMap(Path file, ChronicleMap<Long, byte[]> map) {
@@ -58,7 +58,9 @@ final class BlobMap {
         size = new MapSize(Bytes.longLe(made, 0), (int) Bytes.longLe(made, Long.BYTES));
     }
 
-    /** An empty one. There is no file of that name before it is complete: whoever is killed leaves none by halves. */
+    /**
+     * Creates an empty map. The file is renamed into place when it is complete, so a kill cannot leave a partial one.
+     */
     static BlobMap create(Path file, MapSize size) {
         try {
             Path making = file.resolveSibling(MAKING);
@@ -86,16 +88,16 @@ final class BlobMap {
                 .entries(size.pieces())
                 .averageValueSize(size.averageBytes())
                 .maxBloatFactor(UNEVENNESS)
-                .skipCloseOnExitHook(true); // it would be closed while its node still ends
+                .skipCloseOnExitHook(true); // the hook would close it while the node is still shutting down
     }
 
     /**
-     * A map that is there; one that was not closed in order is made sound first, and so is one that was and does not
-     * open all the same. Pieces that were damaged are gone then, and whoever knows what was there finds out. What the
-     * library reports does not tell: it does so, too, when a number in the head of a sound map is out of date.
+     * Opens an existing map, and recovers it if it was not closed cleanly or fails to open. Recovery drops damaged
+     * blobs, which the caller must detect. Chronicle's corruption reports are no evidence, because it also reports a
+     * stale header field of an intact map.
      *
-     * @throws CorruptBlobs when that cannot be done, whatever has become of the file
-     * @throws UncheckedIOException when it cannot be read at all
+     * @throws CorruptBlobs if recovery fails
+     * @throws UncheckedIOException if the file cannot be read
      */
     static BlobMap open(Path file, MapSize size, boolean inOrder) {
         try {
@@ -119,7 +121,7 @@ final class BlobMap {
         }
     }
 
-    /** Null when it does not open: whether the file is damaged or the disk fails is known when it cannot be recovered. */
+    /** Returns null if opening fails. The subsequent recovery distinguishes a damaged file from a disk error. */
     private static @Nullable ChronicleMap<Long, byte[]> openAsItIs(Path file, MapSize size) {
         try {
             return builder(size).createPersistedTo(file.toFile());
@@ -129,8 +131,8 @@ final class BlobMap {
     }
 
     /**
-     * A file whose recovery was cut short, or whose head is damaged, says that it is not ready, and would be waited for,
-     * a minute, in vain.
+     * Sets the ready flag in the file header. After an interrupted recovery or header damage it may be unset, and
+     * Chronicle would wait a minute for it.
      */
     private static void sayItIsReady(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -170,7 +172,7 @@ final class BlobMap {
         });
     }
 
-    /** The greatest number that is known to have been given. */
+    /** Returns the highest ID that is known to have been assigned. */
     long last() {
         return last;
     }
@@ -188,8 +190,7 @@ final class BlobMap {
     }
 
     /**
-     * Takes a piece; false when the map does not. Where parts of it get more than their share it makes its file longer, for
-     * which the disk may have no room.
+     * Stores a blob, and returns false on failure. An overfull segment extends the file, which fails on a full disk.
      */
     boolean put(long number, byte[] from, int offset, int length) {
         boolean taken = put(
@@ -206,7 +207,7 @@ final class BlobMap {
         try {
             map.put(number, piece);
             return true;
-        } catch (RuntimeException e) { // there is none of its own for this
+        } catch (RuntimeException e) { // Chronicle has no specific exception for this
             LOG.log(Level.WARNING, "Cannot store more values in " + file + ": " + e.getMessage());
             refuses = true;
             return false;
@@ -245,7 +246,7 @@ final class BlobMap {
         }
     }
 
-    /** Writes all down, so that it lasts. */
+    /** Writes the summary record, closes the map and syncs the file. */
     void close(long lastNumber) {
         boolean whole = put(SUMMARY, two(lastNumber, bytes));
         letGo();
@@ -260,7 +261,7 @@ final class BlobMap {
         }
     }
 
-    /** Closes the file as it is. Closing twice is fine. */
+    /** Closes the map without a summary record. Idempotent. */
     void letGo() {
         map.close();
     }

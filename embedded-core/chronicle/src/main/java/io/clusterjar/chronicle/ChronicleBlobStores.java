@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChronicleBlobStores implements BlobStoreProvider {
     private static final String MAP = "net.openhft.chronicle.map.ChronicleMap";
-    /** Disables the usage analytics of the Chronicle libraries. Must be set before they initialize. */
+    /** Disables the usage analytics of the Chronicle libraries. Must be set before they initialise. */
     private static final String NO_ANALYTICS = "chronicle.analytics.disable";
 
     /** Creates the provider. Called by {@link java.util.ServiceLoader}. */
@@ -28,7 +28,7 @@ public final class ChronicleBlobStores implements BlobStoreProvider {
         return new Opener(Path.of(directory), MapSize.of(entries, averageBytes));
     }
 
-    /** Returns the module of Chronicle Map without initializing any of its classes. */
+    /** Returns the module of Chronicle Map without initialising any of its classes. */
     private static Module moduleOfMap() {
         try {
             return Class.forName(MAP, false, ChronicleBlobStores.class.getClassLoader())

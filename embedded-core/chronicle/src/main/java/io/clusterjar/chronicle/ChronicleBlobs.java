@@ -15,46 +15,46 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pieces of bytes in maps of Chronicle Map, a file each. One map cannot grow far beyond what it was made for, and throws
- * when it is full; so another is begun before, and room that becomes free in any of them is used again.
+ * A blob store made of Chronicle Map files. A map cannot grow much beyond its planned size and throws when it is full,
+ * so a new one is created before that. Space that becomes free in any map is reused.
  *
- * <p>The lowest bits of a number say which map a piece is in.
+ * <p>The low bits of a blob ID identify its map.
  */
 final class ChronicleBlobs implements BlobStore {
     private static final int MAP_BITS = 10;
     private static final int MAX_MAPS = 1 << MAP_BITS;
-    /** What is left on the disk for others. */
+    /** Disk space that is left free for other files. */
     private static final long RESERVE_BYTES = 64L * 1024 * 1024;
-    /** How many pieces are refused before it is looked again whether there is room on the disk. */
+    /** After a map could not be added, the next attempt follows this many rejected blobs. */
     private static final int PATIENCE = 1000;
-    /** So much the files may take of the disk before it is looked again what is left of it. */
+    /** Bytes that may be written before the free disk space is checked again. */
     private static final long LOOK_EVERY_BYTES = RESERVE_BYTES / 4;
-    /** And so long a look is good for, as others fill the disk, too. */
+    /** Maximum age of that check, because other processes also fill the disk. */
     private static final long LOOK_EVERY_NS = 10_000_000;
-    /** Pages of a file that a piece touches besides its bytes, at most. */
+    /** Upper bound on the file pages that a blob dirties in addition to its bytes. */
     private static final int PAGES_BYTES = 3 * 4096;
 
     private final Path directory;
     private final MapSize size;
     private final LongSupplier usableBytes;
     private final LongSupplier clockNs;
-    /** To be had by {@link #maps}, which waits for them. */
+    /** Access through {@link #maps}, which waits until they are open. */
     private final List<BlobMap> opened = new ArrayList<>();
-    /** The one that pieces are put into. */
+    /** Index of the map that receives new blobs. */
     private int open;
 
     private long sequence;
     private int refusals;
     private long unlookedBytes;
     private long lookedNs;
-    /** Ends when all maps are open, or with what is against it; null when they are. */
+    /** Completes when the background opening ends. Null afterwards. */
     private @Nullable CompletableFuture<Void> opening;
 
     private ChronicleBlobs(Path directory, MapSize size) {
         this(directory, size, directory.toFile()::getUsableSpace, System::nanoTime);
     }
 
-    /** {@code usableBytes} says how much room the disk has, {@code clockNs} for how long that has been known. */
+    /** Creates a store with the given sources of free disk space and time. */
     ChronicleBlobs(Path directory, MapSize size, LongSupplier usableBytes, LongSupplier clockNs) {
         this.directory = directory;
         this.size = size;
@@ -63,8 +63,8 @@ final class ChronicleBlobs implements BlobStore {
     }
 
     /**
-     * What is in {@code directory}; if that was not closed {@code inOrder} it is made sound first. If it was, it is opened
-     * beside what the caller does until it is asked for something, and only then says that it cannot be.
+     * Opens the store in {@code directory}. After a clean shutdown the maps open in the background, and a failure is
+     * thrown on first access. Otherwise they are recovered synchronously.
      */
     static ChronicleBlobs open(Path directory, MapSize size, boolean inOrder) {
         ChronicleBlobs blobs = new ChronicleBlobs(directory, size);
@@ -90,7 +90,7 @@ final class ChronicleBlobs implements BlobStore {
         }
     }
 
-    /** The maps, when they are open. */
+    /** Returns the maps, waiting until they are open. */
     private List<BlobMap> maps() {
         if (opening != null) {
             try {
@@ -106,7 +106,7 @@ final class ChronicleBlobs implements BlobStore {
         return opened;
     }
 
-    /** Nothing in {@code directory}, whatever was there. */
+    /** Creates an empty store and deletes any existing files. */
     static ChronicleBlobs create(Path directory, MapSize size) {
         ChronicleBlobs blobs = new ChronicleBlobs(directory, size);
         blobs.deleteFiles();
@@ -140,7 +140,7 @@ final class ChronicleBlobs implements BlobStore {
         return maps().get(open).put(number, bytes, offset, length) ? number : NONE;
     }
 
-    /** Has a map open that takes so many bytes more; false when there is none and no room for another. */
+    /** Selects or creates a map with capacity for {@code length} bytes. Returns false if that is impossible. */
     private boolean findRoom(int length) {
         if (!diskHolds(length)) {
             return false;
@@ -161,7 +161,7 @@ final class ChronicleBlobs implements BlobStore {
         }
         try {
             maps.add(BlobMap.create(file(maps.size()), size));
-        } catch (UncheckedIOException e) { // the disk is full: what is on the heap stays there
+        } catch (UncheckedIOException e) { // disk full: the value stays on the heap
             refusals = 1;
             return false;
         }
@@ -170,8 +170,8 @@ final class ChronicleBlobs implements BlobStore {
     }
 
     /**
-     * Whether the disk has room for a piece. A file takes it only when something is written there, however long it is;
-     * and a JVM that writes where there is none gets a signal, not an exception.
+     * Returns true if the disk has space for a blob. The files are sparse, and writing to a mapped file on a full disk
+     * raises a signal instead of an exception.
      */
     private boolean diskHolds(int length) {
         long nowNs = clockNs.getAsLong();
@@ -203,7 +203,7 @@ final class ChronicleBlobs implements BlobStore {
 
     @Override
     public long last() {
-        maps(); // they know it
+        maps(); // opening the maps restores the sequence
         return sequence << MAP_BITS | MAX_MAPS - 1;
     }
 
@@ -251,10 +251,10 @@ final class ChronicleBlobs implements BlobStore {
         letGo();
     }
 
-    /** Closes the files, and leaves it to the next who opens them to find out what is there. */
+    /** Closes the files without a summary, so that the next open must recover them. */
     void letGo() {
         if (opening != null) {
-            // why they could not be opened matters no more
+            // A failure to open no longer matters.
             opening.handle((nothing, failure) -> failure == null).join();
             opening = null;
         }

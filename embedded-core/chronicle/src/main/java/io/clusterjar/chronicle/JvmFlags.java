@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What Chronicle Map needs of a JVM, which it finds out too late and says badly: packages of the JDK that are open to
- * it, and the Java compiler, whether it uses it or not.
+ * Checks the JVM requirements of Chronicle Map, which itself fails late and with unclear errors. It needs access to JDK
+ * packages, and the Java compiler even if it compiles nothing.
  */
 final class JvmFlags {
-    /** All that Chronicle Map 2026.1 needs, for a persisted map, on JDK 17 to 25. */
+    /** The flags that Chronicle Map 2026.1 needs for a persisted map on JDK 17 to 25. */
     private static final List<Flag> NEEDED = List.of(
             new Flag("add-opens", "java.base", "java.lang"),
             new Flag("add-opens", "java.base", "java.lang.reflect"),
             new Flag("add-opens", "java.base", "sun.nio.ch"),
             new Flag("add-exports", "java.base", "jdk.internal.ref"));
 
-    /** What it needs besides when it compiles a class. */
+    /** Also required if Chronicle has to compile a class. */
     private static final Flag TO_COMPILE = new Flag("add-exports", "jdk.compiler", "com.sun.tools.javac.file");
 
-    /** Chronicle reads memory by means of which Java 24 and later warn, unless they are told that it is wanted. */
+    /** Suppresses the warning of Java 24 and later about Chronicle's use of {@code sun.misc.Unsafe}. */
     private static final String QUIET = "--sun-misc-unsafe-memory-access=allow";
 
     private static final int FIRST_THAT_WARNS = 24;
@@ -42,10 +42,10 @@ final class JvmFlags {
     }
 
     /**
-     * Makes sure that code of {@code user} finds what it needs.
+     * Checks the requirements for the module {@code user}.
      *
-     * @param compiles whether it has to compile a class
-     * @throws IllegalStateException when not; the message has the line that helps
+     * @param compiles true if Chronicle has to compile a class
+     * @throws IllegalStateException if one is not met; the message lists the required flags
      */
     static void check(Module user, boolean compiles) {
         if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
@@ -67,7 +67,7 @@ final class JvmFlags {
         return needed;
     }
 
-    /** All that is needed to work without a warning, as arguments of {@code java}. */
+    /** Returns the {@code java} arguments that are needed to run without warnings. */
     static String line(Module user, boolean compiles) {
         List<String> all = new ArrayList<>();
         needed(compiles).forEach(flag -> all.add(flag.text(user)));

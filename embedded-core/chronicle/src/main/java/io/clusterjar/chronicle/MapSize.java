@@ -3,22 +3,22 @@ package io.clusterjar.chronicle;
 import io.clusterjar.persistence.BlobStore;
 
 /**
- * How large one map is made.
+ * The planned capacity of one map.
  *
- * @param pieces how many pieces it is to hold
- * @param averageBytes how long they are on average
+ * @param pieces the number of blobs
+ * @param averageBytes their average length
  */
 record MapSize(long pieces, int averageBytes) {
-    /** A map is not made smaller, so that the longest pieces fit. */
+    /** Minimum map size, so that the longest blobs fit. */
     private static final long LEAST_BYTES = 16L * 1024 * 1024;
-    /** Nor larger: there are more of them then, each made when it is needed. */
+    /** Maximum map size. Larger data sets use more maps, created on demand. */
     private static final long MOST_BYTES = 1024L * 1024 * 1024;
-    /** No shorter value leaves the heap, whatever is expected. */
+    /** Shorter values are never offloaded, whatever the configured average. */
     private static final int LEAST_VALUE_BYTES = 64;
-    /** What an entry takes besides its bytes. */
+    /** Overhead per entry. */
     private static final int ENTRY_BYTES = 48;
 
-    /** For so many values of that length. */
+    /** Returns the map size for the expected number and length of values. */
     static MapSize of(long values, int averageBytes) {
         int length = Math.max(LEAST_VALUE_BYTES, Math.min(averageBytes, BlobStore.MAX_BYTES));
         double bytes = (double) values * averageBytes;
@@ -26,12 +26,12 @@ record MapSize(long pieces, int averageBytes) {
         return new MapSize(Math.max(1, mapBytes / length), length);
     }
 
-    /** How many bytes of pieces it is to hold. */
+    /** Returns the capacity for blob data. */
     long bytes() {
         return pieces * averageBytes;
     }
 
-    /** About what its file takes. */
+    /** Returns the approximate file size. */
     long fileBytes() {
         return pieces * (averageBytes + ENTRY_BYTES);
     }

@@ -12,8 +12,9 @@ import javax.tools.ToolProvider;
 import net.openhft.chronicle.values.ValueModel;
 
 /**
- * The class that Chronicle Map writes and compiles for itself when it starts, which would take longer than all the rest: here it
- * is made when this jar is built. It fits one version of an interface of the library; with another the library does it itself.
+ * A build-time copy of the class that Chronicle Map generates and compiles at start-up, which would otherwise dominate
+ * the start time. It matches one version of a Chronicle interface. With any other version, Chronicle compiles the class
+ * itself.
  */
 final class PreparedClass {
     private static final String PACKAGE = "net.openhft.chronicle.hash";
@@ -22,7 +23,10 @@ final class PreparedClass {
 
     private PreparedClass() {}
 
-    /** Gives it to the library, none of whose classes is initialized for that; whether it has it now. */
+    /**
+     * Defines the class in Chronicle's package without initialising the library. Returns true if the class is now
+     * available.
+     */
     static boolean define() {
         ClassLoader loader = PreparedClass.class.getClassLoader();
         try {
@@ -37,9 +41,9 @@ final class PreparedClass {
                 return true;
             }
         } catch (LinkageError e) {
-            return isThere(loader); // another node was quicker, or a map of the application
+            return isThere(loader); // another node or the application defined it first
         } catch (ReflectiveOperationException | IOException e) {
-            return false; // it will be compiled
+            return false; // Chronicle will compile it
         }
     }
 
@@ -52,7 +56,7 @@ final class PreparedClass {
         }
     }
 
-    /** The name of the file that has it, which says for what interface it was made. */
+    /** Returns the resource name of the class, which contains a checksum of the interface that it was built for. */
     private static String nameFor(Class<?> state) throws IOException {
         CRC32C crc = new CRC32C();
         try (InputStream bytes = state.getResourceAsStream(INTERFACE + ".class")) {

@@ -31,30 +31,30 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the values of a node that its heap has no room for, and from time to time an image of all its keys beside them.
- * An image and the values that it knows of are a checkpoint: the node as it stood between two turns. With what the log
- * says since then it is the node as it ended.
+ * Manages a node's off-heap store and writes periodic checkpoints. A checkpoint is an image of the key tables between
+ * two event-loop iterations, plus the off-heap values that it references. Replaying the AOF from the checkpoint's
+ * position restores the latest state.
  *
- * <p>A node that ended in order leaves the file {@value #IN_ORDER}, which says how many pieces its values are in: then nothing has to be looked at, and it opens as
- * fast as its keys are read. Without it the values are made sound first and the tail of the log is done again. Whenever
- * anything does not fit, all is forgotten and comes from the whole log, which needs none of this.
+ * <p>A clean shutdown leaves the marker file {@value #IN_ORDER} with the number of value chunks. The next start then
+ * only reads the key tables. Without the marker, the off-heap store is recovered and the AOF tail is replayed. On any
+ * inconsistency the checkpoint is discarded and the whole AOF is loaded, which does not depend on it.
  *
- * <p>The node's own thread only.
+ * <p>Used by the node's thread only.
  */
 public final class Checkpoints {
     private static final String IMAGE = "checkpoint";
     private static final String TEMPORARY = "temp-checkpoint";
     private static final String IN_ORDER = "ended-in-order";
-    /** Is there when all data were saved after the image was written, while no log was kept. */
+    /** Marker file: an RDB was saved after the last checkpoint. It matters only if the AOF is disabled. */
     private static final String SAVED_SINCE = "saved-since";
 
     private static final byte[] HEAD = Bytes.latin1("clusterjar checkpoint 3");
     private static final long CHECK_EVERY_MS = 1000;
-    /** Another checkpoint is worth while only when the log has grown by one part in so many, too. */
+    /** A new checkpoint also requires the AOF to have grown by its covered size divided by this. */
     private static final int TAIL_PART = 4;
-    /** They take at most one part in so many of the node's time. */
+    /** After a checkpoint, the next one waits for this multiple of its duration. */
     private static final int TIME_PART = 30;
-    /** After one that failed, another is not tried before. */
+    /** Delay after a failed checkpoint. */
     private static final long RETRY_MS = 60_000;
 
     private final Engine engine;
@@ -66,30 +66,29 @@ public final class Checkpoints {
     private final Runnable checks = this::check;
     private @Nullable ValueCellar cellar;
     private Timers.@Nullable Timer check;
-    /** When the next one may begin. */
+    /** Earliest monotonic time for the next checkpoint. */
     private long restedMs;
 
-    /** The place in the log that the last image belongs to, and how long all was up to there; null without either. */
+    /** The AOF position of the last checkpoint, or null if there is no checkpoint or no AOF. */
     private @Nullable Position covered;
 
     private long coveredBytes;
-    /** Another number for each image, so that one that was overtaken is not put in place. */
+    /** Incremented for each checkpoint, so that a superseded one is not committed. */
     private int image;
 
     private boolean writing;
-    /** The image last written in the background. It may still be open for its sync. */
+    /** The file last written in the background. It may still be open for its fsync. */
     private Disk.@Nullable Appender background;
-    /** Where the next life looks for data that were saved. */
+    /** The RDB file name that the next incarnation will load. */
     private String savedName = "";
-    /** Whether they were saved since an image was begun that is not in place yet. */
+    /** True if an RDB was saved after the uncommitted checkpoint was started. */
     private boolean savedMeanwhile;
 
     /**
-     * Keeps values of {@code engine} in {@code annex}, and images on {@code disk}.
+     * Creates the checkpoint manager of a node.
      *
-     * @param log says what happened since the last checkpoint
-     * @param origin tells what history the data have now
-     * @param incomplete whether other data are being loaded, so that there can be no checkpoint
+     * @param origin supplies the current replication ID and offset
+     * @param incomplete returns true during a load, when no checkpoint may be written
      */
     public Checkpoints(
             Engine engine,
@@ -106,13 +105,12 @@ public final class Checkpoints {
         this.origin = origin;
     }
 
-    // ---- the beginning
 
     /**
-     * Takes up what was left, into an engine without keys; or begins with nothing.
+     * Restores the last checkpoint into an empty engine, or creates an empty off-heap store.
      *
-     * @param lines where operators read what is loaded
-     * @return null when the data must come from elsewhere
+     * @param lines receives progress messages
+     * @return null if the data must be loaded from the AOF or RDB
      */
     public @Nullable Restored load(Consumer<String> lines) {
         byte[] inOrder = disk.read(IN_ORDER);
@@ -124,7 +122,7 @@ public final class Checkpoints {
             disk.delete(IMAGE);
         }
         disk.delete(SAVED_SINCE);
-        disk.delete(IN_ORDER); // first, for whoever ends now has not ended in order
+        disk.delete(IN_ORDER); // first, so that a crash from now on is not mistaken for a clean shutdown
         disk.delete(TEMPORARY);
         try (Source file = disk.open(IMAGE);
                 Source again = disk.open(IMAGE)) {
@@ -142,7 +140,7 @@ public final class Checkpoints {
         return null;
     }
 
-    /** What was taken up is of no use, as has turned out: begins with nothing. */
+    /** Discards a checkpoint that proved unusable and continues with an empty store. */
     public void giveUp(RuntimeException why) {
         engine.log().warning("Ignoring the checkpoint " + disk.path() + "/" + IMAGE + ": " + why.getMessage());
         beginEmpty();
@@ -204,16 +202,16 @@ public final class Checkpoints {
     }
 
     /**
-     * The data are there as they were at a checkpoint.
+     * The result of restoring a checkpoint.
      *
-     * @param origin their history; null when only the log can tell, if it does
-     * @param tail what is to be loaded on top; null for nothing, then a log has to begin anew. When {@link CorruptImage} or
-     *     {@link CorruptBlobs} comes out of it, it was all in vain: {@link #giveUp}
+     * @param origin the replication state, or null if only the AOF can provide it
+     * @param tail the AOF tail to replay, or null if there is none and an enabled AOF must be rewritten. If it throws
+     *     {@link CorruptImage} or {@link CorruptBlobs}, call {@link #giveUp}
      */
     public record Restored(
             @Nullable RdbInfo origin, @Nullable Load tail) {}
 
-    /** Begins to look whether another checkpoint is due. */
+    /** Starts checking periodically whether a checkpoint is due. */
     public void start() {
         check = engine.timers().after(CHECK_EVERY_MS, checks);
     }
@@ -222,23 +220,23 @@ public final class Checkpoints {
         return engine.clock().monotonicNs() / 1_000_000;
     }
 
-    // ---- from time to time
 
     private void check() {
         check = engine.timers().after(CHECK_EVERY_MS, checks);
-        long knownBytes = covered != null && log.has(covered.file()) ? coveredBytes : 0; // it may be rewritten
-        long grownBytes = Math.abs(log.lengthBytes() - knownBytes); // shorter when it is kept no more
+        // the AOF may have been rewritten
+        long knownBytes = covered != null && log.has(covered.file()) ? coveredBytes : 0;
+        long grownBytes = Math.abs(log.lengthBytes() - knownBytes); // negative if the AOF was disabled
         boolean due = grownBytes > Math.max(annex.tailBytes(), knownBytes / TAIL_PART) && nowMs() >= restedMs;
         if (due && !writing && !engine.innerCalls().isSuspended() && !incomplete.getAsBoolean()) {
             begin();
         }
     }
 
-    /** Writes an image of this moment; it counts when it lasts. */
+    /** Writes a checkpoint of the current state. It takes effect once it is durable. */
     private void begin() {
         ValueCellar values = cellar;
         Position place = log.position();
-        if (values == null || log.isKept() && place == null) { // or nobody could tell what came after it
+        if (values == null || log.isKept() && place == null) { // the AOF tail could not be located later
             return;
         }
         savedMeanwhile = false;
@@ -311,13 +309,13 @@ public final class Checkpoints {
     private void failed(Throwable failure) {
         engine.log().warning("Cannot write a checkpoint; the previous one remains valid: " + failure.getMessage());
         try {
-            disk.deleteLater(TEMPORARY); // the log needs its room
+            disk.deleteLater(TEMPORARY); // the AOF needs the disk space
         } catch (UncheckedIOException e) {
             engine.log().warning("Cannot delete the incomplete checkpoint: " + e.getMessage());
         }
     }
 
-    /** Null when there is no room for it. */
+    /** Writes the temporary file and returns it open, or returns null if the off-heap store is full. */
     private Disk.@Nullable Appender write(ValueCellar values) {
         if (!engine.databases().prepareImage()) {
             return null;
@@ -349,7 +347,10 @@ public final class Checkpoints {
         }
     }
 
-    /** All data were saved in {@code file}: without a log that is what a node comes back with that is killed now, if it looks there. */
+    /**
+     * Records that an RDB was saved. Without an AOF, a node that is killed now restarts from that RDB instead of the
+     * checkpoint, provided that it loads this file name.
+     */
     public void saved(String file) {
         if (!file.equals(savedName)) {
             return;
@@ -366,11 +367,10 @@ public final class Checkpoints {
         }
     }
 
-    // ---- the end
 
     /**
-     * Leaves all in order: nothing is asked of the node any more. A node that ends in the midst of a script is left as one that
-     * was killed, without what the script has done.
+     * Writes a final checkpoint and the clean shutdown marker. No command may run afterwards. During a load or a
+     * suspended script nothing is written, so the next start recovers as after a kill, without the script's changes.
      */
     public void end() {
         ValueCellar values = cellar;
@@ -394,7 +394,10 @@ public final class Checkpoints {
         cellar = null;
     }
 
-    /** Writes the temporary image and closes it, because Windows cannot rename an open file. False if no room. */
+    /**
+     * Writes and closes the temporary file, because Windows cannot rename an open file. Returns false if the store is
+     * full.
+     */
     private boolean writeAndSync(ValueCellar values) {
         try (Disk.Appender file = write(values)) {
             if (file != null) {
@@ -404,19 +407,19 @@ public final class Checkpoints {
         }
     }
 
-    /** Stops; what is there is left as it is. */
+    /** Stops without writing a checkpoint. */
     public void stop() {
         if (check != null) {
             check.cancel();
             check = null;
         }
         if (background != null) {
-            background.close(); // Windows could neither rename nor delete the temporary image otherwise
+            background.close(); // otherwise Windows cannot rename or delete the temporary file
             background = null;
         }
     }
 
-    /** Forgets everything, for a node that begins anew. */
+    /** Stops and deletes the checkpoint, for a node reset. */
     public void beginAnew() {
         stop();
         image++;

@@ -1,4 +1,8 @@
-/** Values beyond the heap, and the checkpoints by which a node that has them opens in milliseconds. */
+/**
+ * Off-heap value storage for a node, and the checkpoints from which such a node restarts in milliseconds.
+ *
+ * <p>{@link Checkpoints} is the entry point. This package must not depend on replication, the cluster or Chronicle Map.
+ */
 @NullMarked
 package io.clusterjar.engine.cellar;
 

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A save in the background: the {@link Child} writes the data of the moment at which it begins, then the file is made to
- * last. It takes as long as {@code rdb-key-save-delay} makes a child process take, at least.
+ * One {@code BGSAVE}. The {@link Child} writes a temporary file, which is then synced and renamed. The save takes at
+ * least as long as {@code rdb-key-save-delay} would delay Redis' child process.
  */
 final class BackgroundSave {
     private static final long MIN_DURATION_MS = 1;
@@ -33,7 +33,7 @@ final class BackgroundSave {
     private boolean written;
     private boolean cancelled;
 
-    /** Begins; {@code whenDone} hears later why it failed, or null, unless it is cancelled. */
+    /** Starts the save. Unless it is cancelled, {@code onDone} later receives null or the failure. */
     BackgroundSave(
             Engine engine,
             Child child,
@@ -67,7 +67,7 @@ final class BackgroundSave {
             });
         } catch (UncheckedIOException e) {
             written = true;
-            failure = e; // told when the time is over: a child has to begin before it can fail
+            failure = e; // reported after the delay, because in Redis the child starts before it can fail
         }
     }
 
@@ -77,7 +77,7 @@ final class BackgroundSave {
         finishIfDone();
     }
 
-    /** A negative delay stands for the part of a microsecond that its number names. */
+    /** A negative delay means a fraction of a microsecond per key: -10 is a tenth. */
     private static long delayMicros(long delay, long keys) {
         return delay >= 0 ? delay * keys : keys / -delay;
     }
@@ -108,7 +108,7 @@ final class BackgroundSave {
         }
     }
 
-    /** Gives it up; the old file stays. */
+    /** Aborts the save and keeps the previous file. */
     void cancel() {
         cancelled = true;
         timer.cancel();
@@ -127,7 +127,6 @@ final class BackgroundSave {
         return Math.max(0, engine.clock().nowMs() - beganMs) / 1000;
     }
 
-    /** The name of the file that it makes. */
     String fileName() {
         return fileName;
     }
@@ -140,7 +139,7 @@ final class BackgroundSave {
         return keys;
     }
 
-    /** How many keys are written, or would be by a child process by now. */
+    /** Returns the number of keys written, limited to the progress that the configured delay allows. */
     long keysProcessed() {
         long written = child.task() == Child.Task.SAVE ? child.keysWritten() : keys;
         return Math.min(written, keys * Math.max(0, engine.clock().nowMs() - beganMs) / durationMs);

@@ -14,30 +14,32 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does what Redis forks a child process for: writes all data as they are at one moment, while the node goes on. There is
- * no process and no copy: between the turns of the node a piece is written, and whatever is about to change is written
- * before. A node has one at a time, as in Redis. The node's own thread only.
+ * Writes a point-in-time snapshot while the node keeps serving, in place of Redis' forked child process. It writes one
+ * chunk between event-loop iterations, and writes a key early if it is about to change. As in Redis, a node runs one
+ * snapshot at a time. Used by the node's thread only.
  */
 public final class Child {
-    /** What is written between two turns at most. */
+    /** Byte budget per step. */
     private static final int PIECE_BYTES = 64 * 1024;
-    /** How long that takes at most, but for a single value that takes longer. */
+    /** Time budget per step. A single large value may exceed it. */
     private static final long PIECE_NS = 1_000_000;
 
-    /** What it is for. */
+    /** The purpose of a snapshot. */
     public enum Task {
-        /** {@code BGSAVE}, and save points. */
+        /** {@code BGSAVE} or a save point. */
         SAVE,
-        /** A snapshot for replicas. */
+        /** A full resynchronisation of replicas. */
         SYNCHRONISATION,
-        /** The base of an append-only log. */
+        /** The base file of an AOF rewrite. */
         LOG
     }
 
-    /** Hears the end. */
+    /** Receives the outcome of a snapshot. */
     @FunctionalInterface
     public interface Listener {
-        /** All is in the sink, or {@code failure} has kept it from there. Called within {@link #begin} for few data. */
+        /**
+         * Called when the snapshot is complete or has failed. For a small data set this happens within {@link #begin}.
+         */
         void written(@Nullable UncheckedIOException failure);
     }
 
@@ -48,40 +50,38 @@ public final class Child {
     private @Nullable GradualSnapshot snapshot;
     private @Nullable Listener listener;
     private Timers.@Nullable Timer next;
-    /** Whether it was told to rest, and whether it does. */
+    /** True if a pause was requested. {@link #stopped} is set once a step was skipped because of it. */
     private boolean resting;
 
     private boolean stopped;
 
-    /** A child of the node of {@code engine}, with nothing to do. */
     public Child(Engine engine, ServerConfig config) {
         this.engine = engine;
         this.config = config;
     }
 
-    /** What it is busy with, or null. */
+    /** Returns the current task, or null if the writer is idle. */
     public @Nullable Task task() {
         return task;
     }
 
-    /** Calls {@code waiting}, in a turn of its own, each time when the child has nothing to do any more. */
+    /** Registers a callback that runs from a timer whenever the writer becomes idle. */
     public void whenFree(Runnable waiting) {
         whenFree.add(waiting);
     }
 
     /**
-     * Begins to write all data as they are now, functions included.
+     * Starts an RDB of the current data and functions.
      *
-     * @param info what the RDB is to say of itself
-     * @param sink where it goes; what this throws is told to {@code whenWritten}
-     * @param whenWritten is called once, unless it is {@link #cancel cancelled}
-     * @throws IllegalStateException when the child is busy
+     * @param sink receives the RDB; its failures are passed to {@code onWritten}
+     * @param whenWritten called once, unless the snapshot is {@link #cancel cancelled}
+     * @throws IllegalStateException if a snapshot is in progress
      */
     public void begin(Task newTask, RdbInfo info, RdbSink sink, Listener whenWritten) {
         begin(newTask, info, false, sink, whenWritten);
     }
 
-    /** As {@link #begin(Task, RdbInfo, RdbSink, Listener)}, if {@code for70} so that Redis 7.0 can read it. */
+    /** Like {@link #begin(Task, RdbInfo, RdbSink, Listener)}, optionally in the format of Redis 7.0. */
     public void begin(Task newTask, RdbInfo info, boolean for70, RdbSink sink, Listener whenWritten) {
         begin(
                 newTask,
@@ -90,7 +90,7 @@ public final class Child {
                 whenWritten);
     }
 
-    /** Begins to write all keys as they are now through {@code writer}, which has written what comes before them. */
+    /** Starts a snapshot of the current keys for a writer that has already written its header. */
     public void begin(Task newTask, DataWriter writer, Listener whenWritten) {
         begin(newTask, () -> new GradualSnapshot(engine.databases(), writer), whenWritten);
     }
@@ -159,8 +159,8 @@ public final class Child {
     }
 
     /**
-     * Writes no more by itself, but for what is about to change, until the action that is returned is run; that has no effect
-     * when the child does something else by then.
+     * Pauses writing, except for keys that are about to change. Returns an action that resumes this snapshot if it is
+     * still in progress.
      */
     Runnable rest() {
         GradualSnapshot writing = snapshot;
@@ -180,7 +180,7 @@ public final class Child {
         };
     }
 
-    /** Gives up what it does; nobody hears of it. Without effect when it has nothing to do. */
+    /** Aborts the current snapshot, if any, without notifying its listener. */
     public void cancel() {
         if (next != null) {
             next.cancel();
@@ -193,12 +193,11 @@ public final class Child {
         }
     }
 
-    /** How many keys it has to write; 0 when it has nothing to do. */
+    /** Returns the number of keys in the current snapshot, or 0 if the writer is idle. */
     public long keys() {
         return snapshot == null ? 0 : snapshot.keys();
     }
 
-    /** How many of them it has written. */
     public long keysWritten() {
         return snapshot == null ? 0 : snapshot.keysWritten();
     }

@@ -17,39 +17,39 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the data of an RDB in place of all that a node has, in pieces, while it goes on: clients hear {@code LOADING}
- * meanwhile, or are served what was there before. One at a time; few data are loaded at once, and nobody sees anything
- * of it. What a node loads when it starts is told here as well. The node's own thread only.
+ * Replaces a node's data with an RDB, incrementally. Meanwhile clients get {@code LOADING} or are served from the old
+ * data. Only one load runs at a time, and a small data set loads in one step, invisibly to clients. This class also
+ * reports the progress of the start-up load. Used by the node's thread only.
  */
 public final class Loading {
-    /** What is loaded between two turns: a millisecond. */
+    /** Byte budget per step, about a millisecond of work. */
     private static final int PIECE_BYTES = 64 * 1024;
 
     private static final long MILLIS_PER_SECOND = 1000;
 
-    /** What becomes of the data of before. */
+    /** The handling of the old data during a load. */
     public enum Manner {
-        /** They go first. Clients hear {@code LOADING}. */
+        /** The old data is flushed first. Clients get {@code LOADING}. */
         IN_PLACE,
-        /** They stay until all others are there, and for good when that fails. Clients hear {@code LOADING}. */
+        /** The old data is replaced only if the load succeeds. Clients get {@code LOADING}. */
         BESIDE,
-        /** As {@link #BESIDE}, and clients are served what is there. */
+        /** Like {@link #BESIDE}, but clients are served from the old data. */
         SERVING
     }
 
-    /** Hears the end. */
+    /** Receives the outcome of a load. */
     @FunctionalInterface
     public interface Listener {
         /**
-         * All is loaded; or, when {@code failure} says why not, the data are those of before, or none when these were to
-         * go first. Called within {@link #begin} for few data.
+         * Called when the load has ended. After a failure the old data remains, unless it was flushed first. For a
+         * small data set this happens within {@link #begin}.
          */
         void loaded(RdbLoader loader, @Nullable String failure);
     }
 
     private final Engine engine;
     private final ServerConfig config;
-    /** What the node loads before it takes part in anything. */
+    /** The start-up load, while it is in progress. */
     private @Nullable Load first;
 
     private @Nullable Source rdb;
@@ -64,10 +64,9 @@ public final class Loading {
     private @Nullable LoadDelay delay;
 
     private long beganMs;
-    /** Whether the data of before are gone, and no others are there. */
+    /** True if the old data was flushed and no new data has replaced it. */
     private boolean leftNothing;
 
-    /** Loads into {@code engine}. */
     public Loading(Engine engine, ServerConfig config) {
         this.engine = engine;
         this.config = config;
@@ -75,7 +74,7 @@ public final class Loading {
         this.libraries = engine.libraries();
     }
 
-    /** The node loads {@code what} before it takes part in anything, or has done so: null. Clients hear {@code LOADING}. */
+    /** Sets the start-up load, or null when it has finished. Clients get {@code LOADING} while one is set. */
     public void first(@Nullable Load what) {
         first = what;
         delay = null;
@@ -91,29 +90,29 @@ public final class Loading {
         return begun;
     }
 
-    /** Whether clients hear {@code LOADING}. */
+    /** Returns true if clients get {@code LOADING}. */
     public boolean refuses() {
         return first != null || loader != null && manner != Manner.SERVING;
     }
 
-    /** Whether, since this was asked last, all data went for others that have not come. */
+    /** Returns true if, since the last call, the data was flushed for a load that has not completed. */
     public boolean takeLoss() {
         boolean was = leftNothing;
         leftNothing = false;
         return was;
     }
 
-    /** Whether clients are served what was there before. */
+    /** Returns true if clients are served from the old data during a load. */
     public boolean serves() {
         return loader != null && manner == Manner.SERVING;
     }
 
     /**
-     * Begins, as soon as no script is half done: it is not to see the data of before and others.
+     * Starts a load once no script is suspended, so that no script sees both the old and the new data.
      *
-     * @param newRdb is closed at the end
-     * @param keepExpired whether keys are loaded whose time has come, as a replica does, whose master deletes them
-     * @throws IllegalStateException while another one is being loaded
+     * @param newRdb closed when the load ends
+     * @param keepExpired true to load expired keys too, as a replica does because its master deletes them
+     * @throws IllegalStateException if a load is in progress
      */
     public void begin(Source newRdb, Manner newManner, boolean keepExpired, Listener whenLoaded) {
         if (loader != null) {
@@ -121,7 +120,7 @@ public final class Loading {
         }
         rdb = newRdb;
         engine.innerCalls().whenWhole(() -> {
-            if (rdb == newRdb) { // else it was given up meanwhile
+            if (rdb == newRdb) { // otherwise it was cancelled meanwhile
                 beginNow(newRdb, newManner, keepExpired, whenLoaded);
             }
         });
@@ -150,7 +149,7 @@ public final class Loading {
         }
     }
 
-    /** Loads all that is left before this returns. Without effect when nothing is being loaded. */
+    /** Completes the current load, if any, synchronously. */
     public void finish() {
         if (next != null) {
             next.cancel();
@@ -177,13 +176,13 @@ public final class Loading {
             failure = null;
         } catch (CorruptRdb | UncheckedIOException e) {
             failure = String.valueOf(e.getMessage());
-        } catch (OutOfMemoryError e) { // what fills the heap are the keys that are let go now
+        } catch (OutOfMemoryError e) { // recoverable: the loaded keys that fill the heap are released next
             failure = "the data does not fit in the JVM heap";
         }
         reader = null;
         RdbLoader ended = loader;
         String why = failure;
-        engine.innerCalls().whenWhole(() -> end(ended, why)); // clients may be served, and so run scripts
+        engine.innerCalls().whenWhole(() -> end(ended, why)); // a client may be running a script
     }
 
     private long delayMs() {
@@ -207,7 +206,7 @@ public final class Loading {
         told.loaded(ended, failure);
     }
 
-    /** Gives it up; nobody hears of it. The data are those of before, or none when these were to go first. */
+    /** Aborts the load without notifying its listener. The old data remains, unless it was flushed first. */
     public void cancel() {
         if (next != null) {
             next.cancel();
@@ -252,12 +251,12 @@ public final class Loading {
         }
     }
 
-    /** How {@code INFO} begins its section {@code Persistence}. */
+    /** Writes the first fields of {@code INFO persistence}. */
     void writeState(InfoText out) {
         out.add("loading", refuses() ? 1 : 0).add("async_loading", serves() ? 1 : 0);
     }
 
-    /** How {@code INFO} ends its section {@code Persistence}. */
+    /** Writes the last fields of {@code INFO persistence}. */
     void writeProgress(InfoText out) {
         Source from = rdb;
         RdbReader current = reader;

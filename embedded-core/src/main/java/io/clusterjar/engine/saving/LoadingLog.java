@@ -5,7 +5,7 @@ import io.clusterjar.time.Clock;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Tells operators in Redis' words what is being loaded when a node starts. */
+/** Logs the progress of the start-up load with Redis' messages. */
 public final class LoadingLog {
     private static final long MILLIS_PER_SECOND = 1000;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -16,14 +16,14 @@ public final class LoadingLog {
     private final long beganNs;
     private boolean introduced;
 
-    /** Begins to take the time. */
+    /** Creates the log and starts timing the load. */
     public LoadingLog(Consumer<String> lines, Clock clock) {
         this.lines = lines;
         this.clock = clock;
         beganNs = clock.monotonicNs();
     }
 
-    /** Looks at an RDB after each piece of it: what it says of itself is told once. */
+    /** Logs the RDB's metadata once, as soon as it is available. Called after each step. */
     public void look(RdbLoader loader) {
         Map<String, String> fields = loader.auxiliary();
         if (introduced || fields.isEmpty()) {
@@ -44,23 +44,23 @@ public final class LoadingLog {
         try {
             return Long.parseLong(fields.getOrDefault(name, "0"));
         } catch (NumberFormatException e) {
-            return 0; // nothing goes by it
+            return 0; // only used for logging
         }
     }
 
-    /** An RDB is loaded to its end. */
+    /** Logs the key counts of a fully loaded RDB. */
     public void ended(RdbLoader loader) {
         lines.accept("Done loading RDB, keys loaded: " + loader.loaded() + ", keys expired: "
                 + loader.expired().size() + ".");
     }
 
-    /** The data are there. */
+    /** Logs the source and duration of the load. */
     public void loadedFrom(String what) {
         long tookMs = (clock.monotonicNs() - beganNs) / NANOS_PER_MILLI;
         lines.accept("DB loaded from " + what + ": " + decimal(tookMs, 3) + " seconds");
     }
 
-    /** A number with so many of its digits behind the point. */
+    /** Formats a fixed-point number with {@code digits} decimal places. */
     private static String decimal(long scaled, int digits) {
         String text = Long.toString(scaled);
         String padded = "0".repeat(Math.max(0, digits + 1 - text.length())) + text;
@@ -68,7 +68,6 @@ public final class LoadingLog {
         return padded.substring(0, point) + "." + padded.substring(point);
     }
 
-    /** Says something else. */
     public void say(String line) {
         lines.accept(line);
     }

@@ -8,8 +8,8 @@ import io.clusterjar.engine.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code stop-writes-on-bgsave-error}: no writes while they cannot be saved, and {@code PING} says so to those who
- * watch.
+ * Implements {@code stop-writes-on-bgsave-error}: rejects writes after a failed save. {@code PING} is rejected too, so
+ * that monitoring notices.
  */
 record SaveCheck(Saving saving) implements Check {
     private static final Refusal MISCONF = Refusal.of(

@@ -12,13 +12,10 @@ import io.clusterjar.command.AclCategory;
 import io.clusterjar.command.CommandRow;
 import io.clusterjar.command.CommandSpec;
 
-/** The rows of the commands that save. */
+/** The definitions of the RDB save commands. */
 enum SaveCommand implements CommandRow {
-    /** {@code BGSAVE}. */
     BGSAVE("bgsave", -1, ADMIN | NO_ASYNC_LOADING | NOSCRIPT, 0),
-    /** {@code LASTSAVE}. */
     LASTSAVE("lastsave", 1, FAST | LOADING | STALE, AclCategory.ADMIN | AclCategory.DANGEROUS),
-    /** {@code SAVE}. */
     SAVE("save", 1, ADMIN | NO_ASYNC_LOADING | NO_MULTI | NOSCRIPT, 0);
 
     private final CommandSpec spec;

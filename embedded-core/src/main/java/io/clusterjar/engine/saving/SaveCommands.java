@@ -7,11 +7,10 @@ import io.clusterjar.command.CommandGroup;
 import io.clusterjar.command.CommandRow;
 import io.clusterjar.engine.EngineCall;
 
-/** {@code SAVE}, {@code BGSAVE} and {@code LASTSAVE}. */
+/** The handlers of {@code SAVE}, {@code BGSAVE} and {@code LASTSAVE}. */
 public final class SaveCommands implements CommandGroup {
     private final Saving saving;
 
-    /** Commands to {@code saving}. */
     public SaveCommands(Saving saving) {
         this.saving = saving;
     }
@@ -53,7 +52,7 @@ public final class SaveCommands implements CommandGroup {
             throw new CommandError("ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE "
                     + "SCHEDULE in order to schedule a BGSAVE whenever possible.");
         }
-        if (busy || !EngineCall.of(call).mayWait()) { // within a transaction: when that is over
+        if (busy || !EngineCall.of(call).mayWait()) { // in a transaction, start after it ends
             saving.schedule();
             return call.reply().status("Background saving scheduled");
         }

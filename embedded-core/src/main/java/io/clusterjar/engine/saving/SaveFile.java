@@ -10,12 +10,9 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All data as they were at one moment, on the disk beside the file that was saved before. It takes that one's place
- * once it is sure to last: whatever happens, one of the two is there.
- */
+/** A temporary RDB file. It replaces the previous file only once it is durable, so one complete file always exists. */
 final class SaveFile {
-    /** Who saves; one may save at once while another one does in the background. */
+    /** Selects the temporary name, because a foreground save can run during a background save. */
     enum Kind {
         AT_ONCE("temp-save.rdb"),
         IN_BACKGROUND("temp-bgsave.rdb");
@@ -29,12 +26,11 @@ final class SaveFile {
 
     private final Disk disk;
     private final Kind kind;
-    /** What {@code dbfilename} was when it began. */
+    /** The value of {@code dbfilename} when the save started. */
     private final String name;
 
     private final Disk.Appender file;
 
-    /** An empty one, to be written. */
     SaveFile(ServerConfig config, Disk disk, Kind kind) {
         this.name = config.text(ConfigKey.DBFILENAME);
         this.disk = disk;
@@ -43,9 +39,9 @@ final class SaveFile {
     }
 
     /**
-     * Writes what {@code engine} holds now, while the node waits.
+     * Writes the current data synchronously.
      *
-     * @throws UncheckedIOException when the disk does not take it; nothing is left of it then
+     * @throws UncheckedIOException if writing fails; the temporary file is then deleted
      */
     static SaveFile writeAtOnce(Engine engine, ServerConfig config, Disk disk, RdbInfo info) {
         SaveFile saved = new SaveFile(config, disk, Kind.AT_ONCE);
@@ -59,14 +55,14 @@ final class SaveFile {
         }
     }
 
-    /** Removes what a process has left that ended while it saved. */
+    /** Deletes the temporary files of a process that ended during a save. */
     static void removeRemains(Disk disk) {
         for (Kind kind : Kind.values()) {
             disk.delete(kind.fileName);
         }
     }
 
-    /** What {@code child} writes to; it is made to last as it grows if {@code steadily}. */
+    /** Returns a sink for the snapshot writer, optionally with incremental fsync. */
     SteadyFile steadily(Child child, boolean steadily) {
         return new SteadyFile(child, file, steadily);
     }
@@ -75,19 +71,18 @@ final class SaveFile {
         file.sync();
     }
 
-    /** Takes the place of the old file. */
+    /** Renames the file over the previous one. */
     void putInPlace() {
         file.close();
         disk.rename(kind.fileName, name);
     }
 
-    /** The same; {@code whenDone} hears when it lasts, or why it does not. */
+    /** Like {@link #putInPlace}, but reports durability or failure to {@code onDone}. */
     void putInPlaceLater(Consumer<@Nullable Throwable> whenDone) {
         file.close();
         disk.renameLater(kind.fileName, name, whenDone);
     }
 
-    /** Removes it. */
     void discard() {
         file.close();
         disk.delete(kind.fileName);

@@ -8,7 +8,7 @@ import io.clusterjar.persistence.RdbReader;
 import io.clusterjar.persistence.Source;
 import java.util.function.Consumer;
 
-/** The file of {@code dbfilename}, being loaded into empty databases when a node starts. */
+/** The start-up load of {@code dbfilename} into empty databases. */
 public final class SavedFile implements Load {
     private final String path;
     private final Source file;
@@ -18,10 +18,11 @@ public final class SavedFile implements Load {
     private final LoadingLog log;
 
     /**
-     * Has loaded nothing yet.
+     * Prepares the load.
      *
-     * @param path how messages call {@code file}, which is closed at the end
-     * @param whenLoaded hears of each piece
+     * @param path the name of the file in messages
+     * @param file closed when the load ends
+     * @param whenLoaded called after each step
      */
     SavedFile(
             String path, Source file, RdbLoader loader, Memory memory, Consumer<RdbLoader> whenLoaded, LoadingLog log) {
@@ -33,7 +34,6 @@ public final class SavedFile implements Load {
         reader = new RdbReader(file, loader, loader.limits(), memory);
     }
 
-    /** What it said so far. */
     public RdbLoader loader() {
         return loader;
     }

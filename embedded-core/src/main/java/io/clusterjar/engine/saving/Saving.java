@@ -22,15 +22,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves a node's data as a whole in {@code dbfilename}: at once, in the background, or when one of the {@code save}
- * points is reached; and loads them at the start. Keeps clients from writing when that fails, if it is wanted so.
+ * Manages a node's RDB file ({@code dbfilename}): foreground and background saves, save points and the start-up load.
+ * It rejects writes after a failed save if so configured.
  *
- * <p>There is no child process: see {@link Child}. The node's own thread only.
+ * <p>Background saves use a {@link Child} instead of a child process. Used by the node's thread only.
  */
 public final class Saving implements Persistence {
-    /** How often save points, which are in seconds, are looked at. */
+    /** Interval between checks of the save points. */
     private static final long CHECK_EVERY_MS = 1000;
-    /** After a failure, how long save points wait before they try again. */
+    /** Delay before a save point retries a failed save ({@code CONFIG_BGSAVE_RETRY_DELAY}). */
     private static final long RETRY_AFTER_SECONDS = 5;
 
     private static final String WRITE_ERROR = "Write error while saving DB to the disk: ";
@@ -47,15 +47,15 @@ public final class Saving implements Persistence {
     private @Nullable BackgroundSave background;
     private boolean refusesWrites;
     private boolean scheduled;
-    /** Whether data that came from a master are to be saved, which nobody has asked for. */
+    /** True if data from a full resynchronisation still needs an implicit save. */
     private boolean owed;
-    /** Whether what is in progress is only for that. */
+    /** True if the running save is only such an implicit save. */
     private boolean unasked;
 
     private long lastSaveSeconds;
-    /** Since when save points count, by a clock that nobody sets. */
+    /** Monotonic time of the last successful save, from which save points count. */
     private long restedSeconds;
-    /** By the same clock. */
+    /** Monotonic time of the last background save attempt. */
     private long lastTrySeconds;
 
     private long lastDurationSeconds = -1;
@@ -65,11 +65,10 @@ public final class Saving implements Persistence {
     private long lastExpired;
 
     /**
-     * Saves the data of {@code engine} on {@code disk}.
+     * Creates the RDB persistence of a node.
      *
-     * @param child writes what is saved in the background
-     * @param loading whose progress {@code INFO} tells here
-     * @param origin tells what history the data have now
+     * @param loading provides the loading fields of {@code INFO}
+     * @param origin supplies the current replication ID and offset
      */
     public Saving(
             Engine engine, Child child, Loading loading, ServerConfig config, Disk disk, Supplier<RdbInfo> origin) {
@@ -86,17 +85,17 @@ public final class Saving implements Persistence {
         config.onChange(ConfigKey.STOP_WRITES_ON_BGSAVE_ERROR, this::judgeWrites);
     }
 
-    /** Calls {@code newListener} whenever all data were saved, with the name of the file. */
+    /** Sets the listener that receives the file name after each successful save. */
     public void whenSaved(Consumer<String> newListener) {
         whenSaved = newListener;
     }
 
-    /** Begins to look at the save points. */
+    /** Starts checking the save points. */
     public void start() {
         check = engine.timers().after(CHECK_EVERY_MS, checks);
     }
 
-    /** Stops; a background save in progress is lost, as with its process. */
+    /** Stops checking the save points and aborts a running background save. */
     public void close() {
         cancel();
         if (check != null) {
@@ -105,12 +104,13 @@ public final class Saving implements Persistence {
     }
 
     /**
-     * Begins to load the file into the empty databases.
+     * Opens the RDB file for loading into the empty databases. The node must not start if the file proves to be
+     * damaged.
      *
-     * @param keepExpired whether keys are loaded whose time has come, as by a replica: its master deletes them, or has
-     *     let them stay meanwhile
-     * @param lines where operators read what is loaded
-     * @return null when there is no file. When it turns out to be damaged, the node must not start
+     * @param keepExpired true to load expired keys too, as on a replica, whose master deletes them or may have extended
+     *     their TTL
+     * @param lines receives progress messages
+     * @return null if there is no file
      */
     public @Nullable SavedFile open(boolean keepExpired, Consumer<String> lines) {
         SaveFile.removeRemains(disk);
@@ -151,14 +151,13 @@ public final class Saving implements Persistence {
     }
 
     /**
-     * {@code DEBUG RELOAD}: goes through the file and back.
+     * Implements {@code DEBUG RELOAD}.
      *
-     * @param save whether the data are saved first
-     * @param flush whether they are removed before the file is loaded
-     * @param merge whether what the file holds takes the place of what is there under the same name, rather than to be
-     *     an error
-     * @return false when the file holds a key that is there already, which ends a real server
-     * @throws CommandError when saving failed, then nothing has changed; or when the file is damaged or missing
+     * @param save true to save first
+     * @param flush true to flush the data before loading
+     * @param merge true to let loaded keys replace existing ones instead of failing
+     * @return false if the file contains an existing key, which terminates redis-server
+     * @throws CommandError if saving fails, in which case nothing has changed, or if the file is damaged or missing
      */
     public boolean reload(boolean save, boolean flush, boolean merge) {
         if (save && !trySave()) {
@@ -181,7 +180,7 @@ public final class Saving implements Persistence {
         throw new CommandError("ERR Error trying to load the RDB dump, check server logs.");
     }
 
-    /** {@code SAVE}: saves at once; false when that failed. */
+    /** Saves synchronously, as {@code SAVE} does. Returns false on failure. */
     public boolean save() {
         saves++;
         return trySave();
@@ -206,7 +205,6 @@ public final class Saving implements Persistence {
         return true;
     }
 
-    /** Begins to save in the background. */
     public void begin() {
         scheduled = true;
         beginWhatIsDue();
@@ -254,13 +252,13 @@ public final class Saving implements Persistence {
         whenSaved.accept(file);
     }
 
-    /** Begins to save in the background as soon as nothing is in the way. */
+    /** Starts a background save as soon as possible. */
     public void schedule() {
         scheduled = true;
         engine.timers().after(0, this::beginIfScheduled);
     }
 
-    /** Gives up a background save in progress. */
+    /** Aborts a running background save. */
     public void cancel() {
         BackgroundSave cancelled = background;
         background = null;
@@ -272,7 +270,7 @@ public final class Saving implements Persistence {
         }
     }
 
-    /** Forgets the file and what was counted, for a node that begins anew. */
+    /** Stops, deletes the file and clears the statistics, for a node reset. */
     public void beginAnew() {
         close();
         check = null;
@@ -289,12 +287,10 @@ public final class Saving implements Persistence {
         judgeWrites();
     }
 
-    /** Removes the file that would be loaded. */
     public void removeFile() {
         disk.delete(file());
     }
 
-    // ---- what the engine asks and tells
 
     private void judgeWrites() {
         boolean refuses =
@@ -305,7 +301,7 @@ public final class Saving implements Persistence {
         }
     }
 
-    /** Whether clients may not write, for it could not be saved: {@code stop-writes-on-bgsave-error}. */
+    /** Returns true if {@code stop-writes-on-bgsave-error} currently rejects writes. */
     public boolean refusesWrites() {
         return refusesWrites;
     }
@@ -316,8 +312,8 @@ public final class Saving implements Persistence {
     }
 
     /**
-     * Redis keeps the file that came from the master. Here the data are saved, where anything ever is, or the next
-     * start would bring back those of before. A log begins anew by itself.
+     * Schedules an implicit save after a full resynchronisation if the node uses an RDB file. Redis keeps the file that
+     * it received; without this save, a restart would load the old data. An AOF is rewritten separately.
      */
     @Override
     public void dataReceived() {
@@ -334,7 +330,7 @@ public final class Saving implements Persistence {
         }
     }
 
-    /** Gives up a save in progress that nobody has asked for: somebody does now, and is to get his own. */
+    /** Aborts a running implicit save, so that an explicit one can start. */
     void makeWay() {
         if (unasked) {
             cancel();
@@ -342,17 +338,16 @@ public final class Saving implements Persistence {
     }
 
     /**
-     * Saves at once when there are save points: after {@code FLUSHALL}, and when the node ends in order; but not data that
-     * are half loaded. Whether that was done.
+     * Saves synchronously if save points are configured and no load is in progress. Used after {@code FLUSHALL} and at
+     * shutdown. Returns true if the data was saved.
      */
     public boolean saveIfWanted() {
         cancel();
         return config.savePoints().length > 0 && !engine.isLoading() && trySave();
     }
 
-    // ---- how it stands
 
-    /** The section {@code Persistence} of {@code INFO}. */
+    /** Writes the RDB fields of {@code INFO persistence}. */
     public void writeInfo(InfoText out) {
         BackgroundSave running = background;
         long keys = running == null ? 0 : running.keys();
@@ -376,47 +371,45 @@ public final class Saving implements Persistence {
                 .add("rdb_last_load_keys_loaded", lastLoaded);
     }
 
-    /** The end of the section, after what is told of the log. */
+    /** Writes the loading progress, which follows the AOF fields. */
     public void writeProgress(InfoText out) {
         loading.writeProgress(out);
     }
 
-    /** Whether a background save is in progress. */
     public boolean inProgress() {
         return background != null;
     }
 
-    /** Whether all data are being written beside the node as an RDB, be it to save them or for replicas. */
+    /** Returns true if an RDB is being written in the background, for a save or for replicas. */
     boolean childWrites() {
         return inProgress() || child.task() == Child.Task.SYNCHRONISATION;
     }
 
-    /** What else the child is busy with, so that no save can begin; null when one can. */
+    /** Returns the snapshot task that prevents a save from starting, or null. */
     Child.@Nullable Task hindrance() {
         return child.task();
     }
 
-    /** When the data were saved last, or the node began: seconds since the epoch. */
+    /** Returns the time of the last successful save, or of the node's start, in Unix seconds. */
     public long lastSaveSeconds() {
         return lastSaveSeconds;
     }
 
-    /** Whether the last save in the background failed, and none succeeded since. */
+    /** Returns true if the last background save failed and no save has succeeded since. */
     public boolean lastFailed() {
         return lastFailed;
     }
 
-    /** How many saves were asked for or due. */
+    /** Returns the number of saves started ({@code rdb_saves}). */
     public long saves() {
         return saves;
     }
 
-    /** How many keys were loaded at the start. */
+    /** Returns the number of keys that the last load of the file added. */
     public long lastLoaded() {
         return lastLoaded;
     }
 
-    // ---- within
 
     private void beginIfScheduled() {
         if ((scheduled || owed) && mayBegin()) {
@@ -439,7 +432,7 @@ public final class Saving implements Persistence {
     private boolean mayBegin() {
         return !inProgress()
                 && child.task() == null
-                && !engine.isLoading() // or half of the data would take the place of what was saved
+                && !engine.isLoading() // or a partial data set would replace the saved file
                 && !engine.innerCalls().isSuspended();
     }
 

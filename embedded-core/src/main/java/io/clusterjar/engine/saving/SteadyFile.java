@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a file of a {@link Child}, and makes it last from time to time. So the operating system never has much of it to
- * write at once, for which it would keep the node waiting at whatever that writes then. Meanwhile the child rests.
+ * A file sink for a {@link Child} that syncs periodically, as with {@code rdb-save-incremental-fsync}. This avoids a
+ * large backlog of dirty pages, which would stall the node's other writes. The snapshot pauses during each fsync.
  */
 public final class SteadyFile implements RdbSink {
-    /** Redis' own is 4 MB, and holds up nobody but its child process. */
+    /** Redis uses 4 MB, but its fsync blocks only the child process. */
     private static final int SYNC_BYTES = 16 * 1024 * 1024;
 
     private final Child child;
@@ -20,10 +20,10 @@ public final class SteadyFile implements RdbSink {
     private long unsyncedBytes;
     private boolean syncing;
     private @Nullable Throwable failure;
-    /** What waits until it lasts so far. */
+    /** Runs when the current fsync completes. */
     private Runnable next = () -> {};
 
-    /** Writes {@code file}; not {@code steadily}, it lasts only after {@link #syncLater}. */
+    /** Creates a sink. Without {@code incrementalFsync}, the file is synced only by {@link #syncLater}. */
     public SteadyFile(Child child, Disk.Appender file, boolean steadily) {
         this.child = child;
         this.file = file;
@@ -51,9 +51,9 @@ public final class SteadyFile implements RdbSink {
         }
     }
 
-    /** All is written: makes it last. {@code whenDone} hears why it does not, also what was written before, or null. */
+    /** Syncs the completed file. {@code onDone} receives null or the failure, including that of an earlier fsync. */
     public void syncLater(Consumer<@Nullable Throwable> whenDone) {
-        if (syncing) { // an operating system tells of a failure only once
+        if (syncing) { // wait for its result, because the operating system reports a failure only once
             next = () -> syncLater(whenDone);
         } else if (failure != null) {
             whenDone.accept(failure);

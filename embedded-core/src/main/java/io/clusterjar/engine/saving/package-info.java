@@ -1,6 +1,8 @@
 /**
- * When a node's data are saved as a whole and loaded again: save points, {@code SAVE}, {@code BGSAVE}, the file at
- * start. Knows the engine and the disk; what the bytes mean, the RDB format knows.
+ * RDB saving and loading on a running node: {@code SAVE}, {@code BGSAVE}, save points and the load at start-up.
+ *
+ * <p>{@link Saving} manages the RDB file. {@link Child} writes snapshots incrementally, and {@link Loading} loads them
+ * incrementally. This package must not depend on replication, the AOF or the cluster.
  */
 @NullMarked
 package io.clusterjar.engine.saving;
