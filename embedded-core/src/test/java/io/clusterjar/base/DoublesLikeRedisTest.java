@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Random doubles as text: as a real server shows them as scores. */
+/** Compares the formatting of random doubles with redis-server's sorted set scores. */
 @BesideRedis("--zset-max-listpack-entries 0")
 class DoublesLikeRedisTest {
     private static final int VALUES = Integer.getInteger("clusterjar.test.doubles", 50_000);
@@ -42,7 +42,7 @@ class DoublesLikeRedisTest {
         }
     }
 
-    /** Any bits, short decimals, and what arithmetic makes of these. */
+    /** Generates arbitrary bit patterns, short decimals and results of arithmetic. */
     private static double next(SplittableRandom random) {
         double value =
                 switch (random.nextInt(4)) {

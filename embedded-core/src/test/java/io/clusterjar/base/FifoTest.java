@@ -11,7 +11,6 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A queue from which nothing is lost, whatever memory there is. */
 class FifoTest {
     private static <T> List<T> drained(Fifo<T> queue) {
         List<T> all = new ArrayList<>();
@@ -27,7 +26,7 @@ class FifoTest {
         Fifo<Integer> queue = new Fifo<>();
         ArrayDeque<Integer> model = new ArrayDeque<>();
         for (int i = 0; i < 100_000; i++) {
-            // It fills and empties in turn, so that its ends come to all places.
+            // Alternate between filling and draining, so that head and tail visit every index.
             int draw = random.nextInt(100);
             if (draw < (i / 1000 % 2 == 0 ? 60 : 40)) {
                 queue.add(i);
@@ -57,7 +56,7 @@ class FifoTest {
             }
         };
         queue.add(-1);
-        queue.remove(); // so that it does not begin where its room does
+        queue.remove(); // moves the head away from index 0
         List<Integer> queued = new ArrayList<>();
         for (int i = 0; i < 16; i++) {
             queue.add(i);

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Random patterns, sensible or not: they match the keys that a real server finds by them. */
+/** Compares random patterns, including malformed ones, with redis-server's {@code KEYS}. */
 @BesideRedis
 class GlobLikeRedisTest {
     private static final int KEYS = 200;
@@ -32,7 +32,7 @@ class GlobLikeRedisTest {
             client.call("FLUSHALL");
             client.call(store.toArray(String[]::new));
             for (int i = 0; i < PATTERNS; i++) {
-                String pattern = text(random, "abc***?[[]]^-\\", 2, 9); // for KEYS a star alone is no pattern
+                String pattern = text(random, "abc***?[[]]^-\\", 2, 9); // KEYS treats a single * as a special case
                 String[] lines = client.call("KEYS", pattern).split("\r\n", -1);
                 TreeSet<String> found = new TreeSet<>();
                 for (int line = 2; line < lines.length; line += 2) {

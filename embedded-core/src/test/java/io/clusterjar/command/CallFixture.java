@@ -22,8 +22,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node without engine and sockets: runs the commands of some groups over databases in memory, at a time that the test
- * sets and with chance from a seed. What the commands said about their changes can be read afterwards.
+ * Runs command groups on in-memory databases without an engine or sockets, with a manual clock and seeded randomness.
+ * Records keyspace events and propagated commands.
  */
 public final class CallFixture implements Call {
     private static final int DATABASES = 16;
@@ -48,7 +48,6 @@ public final class CallFixture implements Call {
     private boolean verbatim;
     private byte @Nullable [][] instead;
 
-    /** A node that knows the commands of {@code groups}, with empty databases. */
     public CallFixture(CommandGroup... groups) {
         for (CommandGroup group : groups) {
             for (CommandRow row : group.rows()) {
@@ -59,14 +58,14 @@ public final class CallFixture implements Call {
         flushAll();
     }
 
-    // ---- what tests do
+    // ---- test API
 
-    /** Runs a request in the quoting of {@code redis-cli}; the reply as {@link RespText#show} shows it. */
+    /** Runs a command in {@code redis-cli} quoting and returns the reply as formatted by {@link RespText#show}. */
     public String run(String line) {
         return RespText.show(run(RespText.words(line)));
     }
 
-    /** Runs a request; the bytes of its reply. */
+    /** Runs a command and returns the raw reply. */
     public byte[] run(byte[]... words) {
         args = Args.of(words);
         dirty = 0;
@@ -141,57 +140,54 @@ public final class CallFixture implements Call {
         return row;
     }
 
-    /** Forgets all keys, and what was said so far. */
+    /** Removes all keys and recorded effects. */
     public void flushAll() {
         keyspace = new Keyspace(DATABASES, HASH_SEED, false);
         selected = 0;
         forget();
     }
 
-    /** Forgets what was said so far, not the keys. */
+    /** Clears the recorded effects but keeps the keys. */
     public void forget() {
         events.clear();
         propagated.clear();
         totalDirty = 0;
     }
 
-    /** Sets the clock. */
     public void nowMs(long nowMs) {
         this.nowMs = nowMs;
     }
 
-    /** RESP2 or RESP3. */
+    /** Selects RESP2 or RESP3. */
     public void resp(int version) {
         reply.out().version(version);
     }
 
-    /** Whether commands see a node in cluster mode. */
     public void clusterEnabled(boolean clusterEnabled) {
         this.clusterEnabled = clusterEnabled;
-        config.set(ConfigKey.DATABASES, clusterEnabled ? 1 : 16); // as a node has it
+        config.set(ConfigKey.DATABASES, clusterEnabled ? 1 : 16); // as on a real node
     }
 
-    /** There is memory for so many bytes, whenever somebody asks. */
+    /** Sets the largest allocation that commands may request. */
     public void memoryBytes(long memoryBytes) {
         this.memoryBytes = memoryBytes;
     }
 
-    /** What was propagated, one line a command. */
+    /** Returns the propagated commands, one line each. */
     public List<String> propagated() {
         return List.copyOf(propagated);
     }
 
-    /** The keyspace notifications, each as {@code "event key"}. */
+    /** Returns the keyspace notifications, each as {@code "event key"}. */
     public List<String> events() {
         return List.copyOf(events);
     }
 
-    /** How many changes were counted. */
     public long totalDirty() {
         return totalDirty;
     }
 
-    // ---- what commands see
+    // ---- Call implementation
 
     @Override
     public Args args() {

@@ -8,7 +8,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** What commands on lists, sets and sorted sets notify and propagate, against a real Redis. */
+/** Compares the notifications and propagation of list, set and sorted set commands with redis-server. */
 @BesideRedis(SameEffects.OPTIONS)
 class CollectionEffectsLikeRedisTest {
     private final RealRedis redis;

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Commands on lists, sets and sorted sets that meet keys of other types, and the encodings of what they store. */
+/** Compares list, set and sorted set commands on keys of other types, and the encodings of stored results. */
 @BesideRedis
 class CollectionsTogetherLikeRedisTest {
     private final RealRedis redis;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands take little beside what is stored, or ask for it first. */
+/** Checks that commands either allocate little temporary memory or reserve it first. */
 class LittleMemoryTest {
     private static final int LITTLE_BYTES = 1_000_000;
     private static final int ELEMENTS = 4000;
@@ -31,7 +31,7 @@ class LittleMemoryTest {
             new SortedSetCommands(),
             new HyperLogLogCommands());
 
-    /** A string of 512 MB that takes a thousandth of it. */
+    /** Stores a sparse 512 MB string that occupies about 512 KB. */
     @BeforeEach
     void storeALongString() {
         node.memoryBytes(LITTLE_BYTES);

@@ -12,8 +12,7 @@ import java.util.TreeSet;
 import org.assertj.core.api.SoftAssertions;
 
 /**
- * Compares rows of the command table with what {@code COMMAND INFO} of a real Redis says: arity, flags, access
- * categories and what is done with keys.
+ * Compares command definitions with redis-server's {@code COMMAND INFO}: arity, flags, ACL categories and key flags.
  */
 public final class RowsLikeRedis {
     private static final Set<String> INTERNAL_FLAGS =
@@ -21,7 +20,7 @@ public final class RowsLikeRedis {
 
     private RowsLikeRedis() {}
 
-    /** Demands that {@code redis} describes every row of {@code group} as we do. */
+    /** Asserts that {@code redis} reports the same metadata for every command of {@code group}. */
     public static void check(RealRedis redis, CommandGroup group) {
         SoftAssertions softly = new SoftAssertions();
         try (RespClient client = redis.connect()) {
@@ -70,8 +69,8 @@ public final class RowsLikeRedis {
     }
 
     /**
-     * The same line from the reply: a command is name, arity, flags, first, last, step, categories, tips, keys,
-     * subcommands.
+     * Formats a {@code COMMAND INFO} reply like {@link #ours}. Its fields are name, arity, flags, first key, last key,
+     * step, categories, tips, key specifications and subcommands.
      */
     private static String theirs(String reply) {
         Reader reader = new Reader(reply);
@@ -85,7 +84,7 @@ public final class RowsLikeRedis {
                 + new TreeSet<>((List<?>) command.get(6)) + " " + keys;
     }
 
-    /** Reads a reply as lists of lists and strings. */
+    /** Parses a reply into nested lists of strings. */
     private static final class Reader {
         private final String reply;
         private int at;

@@ -12,23 +12,23 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Gives the same requests to a {@link CallFixture} and to a real Redis, and demands the same reply, byte for byte.
+ * Sends the same requests to a {@link CallFixture} and redis-server, and asserts byte-identical replies.
  *
- * <p>A table of requests has one a line, in the quoting of {@code redis-cli}. A line may begin with a mark:
+ * <p>A table has one request per line, in {@code redis-cli} quoting. A line may start with a marker:
  *
  * <pre>
  *   # a comment
- *   ~ KEYS *          the parts of arrays, sets and maps may come in any order
- *   ? RANDOMKEY       is sent to both, the replies are not compared
- *   {@literal @}FLUSH            no request: both start again with an empty key space
+ *   ~ KEYS *          elements of arrays, sets and maps may be in any order
+ *   ? RANDOMKEY       sent to both, but the replies are not compared
+ *   {@literal @}FLUSH            empties both keyspaces
  * </pre>
  *
- * <p>{@code ${now+5}} is a time in seconds and {@code ${nowMs+5}} one in milliseconds, counted from when the table
- * began. The table is played twice, in RESP2 and in RESP3, to its end, and all differences are told.
+ * <p>{@code ${now+5}} is a Unix time in seconds and {@code ${nowMs+5}} in milliseconds, relative to the start of the
+ * table. The table runs in RESP2 and then in RESP3. Each run reports all its differences at the end.
  */
 public final class SameAsRedis implements AutoCloseable {
     private static final int HISTORY_WIDTH = 200;
-    /** How many of the requests before are shown. */
+    /** Number of preceding requests shown with a difference. */
     private static final int BEFORE = 3;
 
     private final CallFixture ours;
@@ -39,7 +39,6 @@ public final class SameAsRedis implements AutoCloseable {
     private String seed = "";
     private long startMs;
 
-    /** Compares {@code ours} with {@code redis}. */
     public SameAsRedis(RealRedis redis, CallFixture ours) {
         this.ours = ours;
         server = redis.server();
@@ -47,12 +46,11 @@ public final class SameAsRedis implements AutoCloseable {
         startOver();
     }
 
-    /** Compares fixtures of {@code groups} with {@code redis} over a table of requests, in both protocols. */
+    /** Runs a table against a fixture with {@code groups} and against {@code redis}, in both protocols. */
     public static void table(RealRedis redis, String table, CommandGroup... groups) {
         table(redis, table, () -> new CallFixture(groups));
     }
 
-    /** Compares fixtures that {@code fixture} makes with {@code redis} over a table of requests, in both protocols. */
     public static void table(RealRedis redis, String table, java.util.function.Supplier<CallFixture> fixture) {
         for (int version = 2; version <= 3; version++) {
             try (SameAsRedis same = new SameAsRedis(redis, fixture.get())) {
@@ -63,7 +61,7 @@ public final class SameAsRedis implements AutoCloseable {
         }
     }
 
-    /** Both forget all keys; both clocks show the same time. */
+    /** Flushes both sides and sets the fixture's clock to the server's time. */
     public void startOver() {
         history.clear();
         client.call("SELECT", "0");
@@ -74,25 +72,24 @@ public final class SameAsRedis implements AutoCloseable {
         ours.nowMs(startMs);
     }
 
-    /** Shown when a comparison fails. */
+    /** Sets the seed to include in failure messages. */
     public void seed(long seed) {
         this.seed = " seed=" + seed;
     }
 
-    /** Switches both to RESP2 or RESP3. */
     public void resp(int version) {
         client.call("HELLO", Integer.toString(version));
         ours.resp(version);
     }
 
-    /** Tells of the differences between the lines of a table. */
+    /** Fails if any line produced a difference. */
     void check() {
         assertThat(String.join("\n\n", differences))
                 .as("differences from %s", server)
                 .isEmpty();
     }
 
-    /** One line of a table; {@link #check} tells of its difference. */
+    /** Runs one line of a table. Differences are collected for {@link #check}. */
     public void line(String line) {
         if (line.startsWith("#")) {
             return;
@@ -119,7 +116,7 @@ public final class SameAsRedis implements AutoCloseable {
         }
     }
 
-    /** Sends a request of words of one byte a char to both and compares the bytes. */
+    /** Sends Latin-1 arguments to both sides and asserts equal replies. */
     public void call(String... words) {
         byte[][] bytes = new byte[words.length][];
         for (int i = 0; i < words.length; i++) {
@@ -128,13 +125,13 @@ public final class SameAsRedis implements AutoCloseable {
         compare(RespText::show, bytes);
     }
 
-    /** Sends a request to both and compares what {@code form} makes of the replies. */
+    /** Sends a request to both sides and asserts that the replies are equal after applying {@code formatter}. */
     public void compare(Function<byte[], String> form, byte[]... words) {
         String before = String.join("\n", history);
         assertThat(difference(form, words)).as("after:%n%s%n%s", before, seed).isEmpty();
     }
 
-    /** How the replies differ; empty if they don't, or for a known reason. */
+    /** Describes how the replies differ. Returns an empty string if they match or differ only by elapsed time. */
     private String difference(Function<byte[], String> form, byte[]... words) {
         byte[][] replies = both(words);
         String request = RespText.line(words);
@@ -146,7 +143,7 @@ public final class SameAsRedis implements AutoCloseable {
                         .formatted(ours.reply().out().version(), request, own, theirs);
     }
 
-    /** Time stands still for ours, so a real server may be ahead by as many seconds as have passed. */
+    /** The fixture's clock is frozen, so the server's TTLs and idle times may differ by the elapsed time. */
     private boolean isOnlyLater(String request, String own, String theirs) {
         boolean idle = request.matches("(?i)object idletime .*");
         String number = ":\\d+\\\\r\\\\n";
@@ -155,11 +152,11 @@ public final class SameAsRedis implements AutoCloseable {
         }
         long ahead = Long.parseLong(theirs.replaceAll("\\D", "")) - Long.parseLong(own.replaceAll("\\D", ""));
         long passedMs = System.currentTimeMillis() - startMs;
-        // idle times grow whenever a second of the clock ends, times to live are rounded
+        // idle time increases at each clock second; TTLs are rounded
         return idle ? ahead >= 0 && ahead <= passedMs / 1000 + 1 : ahead <= 0 && -ahead <= (passedMs + 500) / 1000;
     }
 
-    /** Sends a request to both: our reply, then the real one. */
+    /** Sends a request to both sides. Returns the fixture's reply, then the server's. */
     public byte[][] both(byte[]... words) {
         byte[][] replies = {ours.run(words), client.call(words)};
         history.add(brief(RespText.line(words)) + "    -> " + brief(RespText.show(replies[1])));

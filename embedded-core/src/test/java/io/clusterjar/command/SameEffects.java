@@ -12,15 +12,13 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Gives the same requests to a {@link CallFixture} and to a real Redis, and demands that both propagate the same
- * commands to their replicas and notify of the same events. A real replica stream and real notifications are read for
- * it.
+ * Sends the same requests to a {@link CallFixture} and redis-server, and asserts that both propagate the same commands
+ * and publish the same keyspace events. It connects to the server as a replica and a subscriber.
  *
- * <p>Tables are those of {@link SameAsRedis}; lines that begin with {@code ?} are run and not compared. Times in
- * milliseconds may differ by {@value #TIME_TOLERANCE_MS}.
+ * <p>Tables use the format of {@link SameAsRedis}. Timestamps may differ by {@value #TIME_TOLERANCE_MS} ms.
  */
 public final class SameEffects implements AutoCloseable {
-    /** The options that {@link RealRedis#start} needs for this. */
+    /** Options required for {@link RealRedis#start}. */
     public static final String OPTIONS = "--repl-diskless-sync no --notify-keyspace-events KEA"
             + " --lazyfree-lazy-server-del no --lazyfree-lazy-expire no --lazyfree-lazy-user-del no";
 
@@ -35,7 +33,7 @@ public final class SameEffects implements AutoCloseable {
     private final RespClient events;
     private final RespClient replica;
 
-    /** Compares {@code ours} with {@code redis}, which was started with {@link #OPTIONS}. */
+    /** The server must have been started with {@link #OPTIONS}. */
     public SameEffects(RealRedis redis, CallFixture ours) {
         this.ours = ours;
         control = redis.connect();
@@ -49,7 +47,7 @@ public final class SameEffects implements AutoCloseable {
         notified();
     }
 
-    /** Compares fixtures of {@code groups} with {@code redis} over a table of requests. */
+    /** Runs a table against a fixture with {@code groups} and against {@code redis}. */
     public static void table(RealRedis redis, String table, CommandGroup... groups) {
         try (SameEffects same = new SameEffects(redis, new CallFixture(groups))) {
             table.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(same::line);

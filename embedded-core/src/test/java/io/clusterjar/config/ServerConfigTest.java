@@ -191,7 +191,7 @@ class ServerConfigTest {
         return map;
     }
 
-    /** Be it a file on a disk or what others are told. */
+    /** Applies to file names as well as to values sent to other nodes. */
     @ParameterizedTest
     @ValueSource(strings = {"dbfilename", "masterauth", "cluster-announce-human-nodename"})
     void shouldTellClientsInTheirBytesWhatPeopleWriteInLetters(String name) {
@@ -204,7 +204,7 @@ class ServerConfigTest {
         assertThat(other.hasValuesOf(config)).isTrue();
     }
 
-    /** {@code CONFIG GET} does not show it. */
+    /** {@code CONFIG GET} omits the {@code n} flag when {@code A} is set. */
     @Test
     void shouldWriteThatNewKeysAreToldOfBesideAllElse() {
         config.set("notify-keyspace-events", "KEAn");
@@ -212,7 +212,7 @@ class ServerConfigTest {
         assertThat(ConfigFile.rewrite(config, "", List.of())).contains("\nnotify-keyspace-events AKEn\n");
     }
 
-    /** Or whoever may set a password could write a line of his own. */
+    /** Otherwise a client that can set a password could inject a directive. */
     @Test
     void shouldKeepAValueOfSeveralLinesInOneWhenItIsWrittenDown() {
         ServerConfig config = new ServerConfig();

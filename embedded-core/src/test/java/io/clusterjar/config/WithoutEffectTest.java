@@ -20,15 +20,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every parameter acts, is refused with a reason, or is known to show nowhere. */
+/** Checks that every parameter is either used, rejected with a reason, or listed as ignored. */
 class WithoutEffectTest {
     private static final Pattern USE = Pattern.compile("ConfigKey[.]([A-Z][A-Z0-9_]+)");
 
-    /** Files that name parameters without acting on them. */
+    /** Source files that mention parameters without implementing them. */
     private static final List<String> TELL_OF_ALL =
             List.of("WithoutEffect.java", "EmbeddedDefaults.java", "ConfigText.java", "ConfigFile.java");
 
-    /** Read on behalf of a node that is a process of its own; in somebody's JVM they have no effect. */
+    /** Parameters that only the standalone server uses. They have no effect on embedded nodes. */
     private static final Set<ConfigKey> OF_A_PROCESS = Set.of(
             ConfigKey.DIR,
             ConfigKey.UNIXSOCKET,

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** When there is another checkpoint, and what a process does with it that comes after one that was killed. */
+/** Tests when checkpoints are written and how a process recovers from them after a kill. */
 class CheckpointsTest {
     private static final long TAIL_BYTES = 1000;
 

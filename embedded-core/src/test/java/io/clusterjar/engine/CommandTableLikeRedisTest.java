@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code COMMAND} says of the table, beside a real Redis. */
+/** Compares {@code COMMAND} replies with redis-server. */
 @BesideRedis
 class CommandTableLikeRedisTest {
-    /** What 7.2 changed: rows whose description may differ from the real server's 7.0. */
+    /** Commands whose metadata changed between Redis 7.0 and 7.2. They are not compared. */
     private static final Set<String> CHANGED_SINCE = Set.of(
             "acl",
             "client",
@@ -152,7 +152,7 @@ class CommandTableLikeRedisTest {
         return value instanceof RespValue.Array array ? array.elements() : List.of();
     }
 
-    /** Name, arity, flags, keys, categories, key specifications without notes, names of subcommands; tips changed. */
+    /** Formats a command's metadata, without key specification notes and the version-dependent tips. */
     private static String description(List<RespValue> command) {
         List<String> parts = new ArrayList<>();
         for (int i = 0; i < 9; i++) {

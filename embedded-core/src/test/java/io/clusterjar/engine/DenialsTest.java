@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What users were not allowed, as the log keeps it in the course of time. */
+/** Tests how {@code ACL LOG} groups, orders and truncates entries. */
 class DenialsTest {
     private final EngineFixture world = new EngineFixture(List.of("acllog-max-len=3"));
     private final EngineFixture.Client admin = world.client();

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code DEBUG DIGEST} of data that came over from a real Redis: equal data, equal digest. */
+/** Compares {@code DEBUG DIGEST} with redis-server for data copied with {@code DUMP} and {@code RESTORE}. */
 @BesideRedis("--enable-debug-command yes")
 class DigestLikeRedisTest {
     private static final String[] DATA = {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 
-/** An engine in a world that stands still until the test moves it, and clients that see the bytes they are sent. */
+/** An engine with a manually advanced clock and in-memory clients that record the bytes they receive. */
 public final class EngineFixture {
     private final ServerConfig config = new ServerConfig();
     private final FakeTimers timers = new FakeTimers();
@@ -31,12 +31,14 @@ public final class EngineFixture {
     private final Engine engine;
     private int nextPort = 40_000;
 
-    /** An engine with string commands, the test's own and {@code more}; settings as {@code name=value}. */
+    /**
+     * Creates an engine with the string commands, {@link TestCommands} and {@code more}. Settings have the form
+     * {@code name=value}.
+     */
     public EngineFixture(List<String> settings, CommandGroup... more) {
         this(Memory.PLENTY, settings, more);
     }
 
-    /** The same in so much memory. */
     EngineFixture(Memory memory, List<String> settings, CommandGroup... more) {
         for (String setting : settings) {
             int equals = setting.indexOf('=');
@@ -48,17 +50,15 @@ public final class EngineFixture {
         engine.add(new TestCommands(this::sleep));
     }
 
-    /** An engine with default settings. */
     public EngineFixture() {
         this(List.of());
     }
 
-    /** The engine. */
     public Engine engine() {
         return engine;
     }
 
-    /** The only feed of the engine, and what it asks for its role. */
+    /** Installs a recorder as the engine's replicator and only propagation sink. */
     Recorder record() {
         Recorder recorder = new Recorder();
         engine.setReplicator(recorder);
@@ -74,7 +74,7 @@ public final class EngineFixture {
         return wallMs;
     }
 
-    /** Somebody sets the machine's clock. */
+    /** Sets the wall clock back. Monotonic time is unaffected. */
     void putBack(long ms) {
         wallMs -= ms;
     }
@@ -83,12 +83,11 @@ public final class EngineFixture {
         return client("127.0.0.1");
     }
 
-    /** A client of the machine with that address. */
     Client client(String host) {
         return new Client(host);
     }
 
-    /** Lets time pass: timers that fall due run in order, each followed by the end of a turn. */
+    /** Advances time. Due timers run in order, each in its own event-loop iteration. */
     public void advance(long ms) {
         long target = monotonicNs + ms * 1_000_000;
         for (FakeTimers.Task task = timers.due(target); task != null; task = timers.due(target)) {
@@ -103,7 +102,7 @@ public final class EngineFixture {
         engine.endTurn();
     }
 
-    /** Time passes within a turn: no timer runs. */
+    /** Advances time within the current iteration, without running timers. */
     private void sleep(long ms) {
         wallMs += ms;
         monotonicNs += ms * 1_000_000;
@@ -113,7 +112,6 @@ public final class EngineFixture {
         return timers.size();
     }
 
-    /** A client on a stream in memory. */
     final class Client extends DirectStream {
         private final ByteArrayOutputStream received = new ByteArrayOutputStream();
         private final Connection connection;
@@ -131,7 +129,7 @@ public final class EngineFixture {
             return connection;
         }
 
-        /** Sends a request, ends the turn, and shows all that came back. */
+        /** Sends a request, ends the iteration and returns all received bytes in escaped form. */
         String call(String line) {
             send(line);
             return replies();
@@ -149,7 +147,7 @@ public final class EngineFixture {
         void raw(byte[] bytes) {
             byte[] reused = bytes.clone();
             connection.onData(this, reused, 0, reused.length);
-            java.util.Arrays.fill(reused, (byte) '!'); // nobody may keep a view of it
+            java.util.Arrays.fill(reused, (byte) '!'); // exposes code that retains a view of the receive buffer
             engine.endTurn();
         }
 
@@ -159,7 +157,7 @@ public final class EngineFixture {
             return text;
         }
 
-        /** The bytes that came back since the last look. */
+        /** Returns and clears the received bytes. */
         byte[] take() {
             byte[] bytes = received.toByteArray();
             received.reset();
@@ -176,7 +174,7 @@ public final class EngineFixture {
             this.stalled = stalled;
         }
 
-        /** It has read all that it did not want to read before. */
+        /** Ends a stall and drains the simulated output queue. */
         void catchUp() {
             stalled = false;
             queued = 0;
@@ -206,7 +204,7 @@ public final class EngineFixture {
         }
     }
 
-    /** The line's words as a RESP array. */
+    /** Encodes a command line as a RESP array. */
     static String request(String line) {
         StringBuilder text = new StringBuilder();
         byte[][] words = RespText.words(line);
@@ -218,7 +216,7 @@ public final class EngineFixture {
         return text.toString();
     }
 
-    /** A replicator that writes down what it is told. */
+    /** A stub replicator that records propagated commands. */
     static class Recorder implements Replicator, Feed {
         final List<String> fed = new ArrayList<>();
         boolean replica;
@@ -291,7 +289,7 @@ public final class EngineFixture {
             return this;
         }
 
-        /** The fixture's clock plays the role of real time, so that {@code T.SLEEP} counts as a script's work. */
+        /** Treats the fixture's clock as real time, so that {@code T.SLEEP} counts as a script's work. */
         @Override
         public boolean isRealTime() {
             return true;

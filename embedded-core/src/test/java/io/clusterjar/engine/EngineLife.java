@@ -15,19 +15,19 @@ import io.clusterjar.persistence.MemoryBlobs;
 import io.clusterjar.persistence.RdbInfo;
 import java.util.List;
 
-/** A process with a log and checkpoints, that has what the last one left. */
+/** A simulated server process with an AOF and checkpoints. It loads the files that the previous process left. */
 final class EngineLife {
     final EngineFixture world = new EngineFixture(List.of("appendonly=yes"), new GenericCommands());
     final EngineFixture.Client client;
     final AppendOnlyFile log;
     final Checkpoints checkpoints;
-    /** Whether it did not need the whole log. */
+    /** True if the process loaded a checkpoint instead of replaying the whole AOF. */
     final boolean beganAtACheckpoint;
 
-    /** Makes another checkpoint when the log has grown by {@code tailBytes}. */
+    /** Starts a process that writes a checkpoint whenever the AOF has grown by {@code tailBytes}. */
     EngineLife(Disk disk, MemoryBlobs blobs, long tailBytes) {
         Engine engine = world.engine();
-        new EngineCommands(engine).users().load(); // SELECT is one of them
+        new EngineCommands(engine).users().load(); // registers SELECT
         Child child = new Child(engine, world.config());
         Loading loading = new Loading(engine, world.config());
         Saving saving = new Saving(engine, child, loading, world.config(), disk, () -> RdbInfo.of("7.2.4", 1, 1));

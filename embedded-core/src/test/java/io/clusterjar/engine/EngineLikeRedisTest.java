@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same bytes to a real Redis and to the engine: the same bytes come back. */
+/** Sends the same raw bytes to the engine and redis-server and compares the replies. */
 @BesideRedis
 class EngineLikeRedisTest {
     private final RealRedis redis;
@@ -21,11 +21,11 @@ class EngineLikeRedisTest {
         this.redis = redis;
     }
 
-    /** Line ends as {@code ~}. */
+    /** In a script, {@code ~} represents CRLF. */
     @ParameterizedTest
     @ValueSource(
             strings = {
-                // what is no request
+                // protocol errors
                 "*1~+x~",
                 "*1~$x~",
                 "*x~",
@@ -40,12 +40,12 @@ class EngineLikeRedisTest {
                 "*1~$03~GET~",
                 "POST / HTTP/1.1~Host: x~~",
                 "get k~host: x~get k~",
-                // requests by hand
+                // inline commands and empty requests
                 "~~set k \"\\x41 b\\n\"~get k~mget~",
                 "*0~*-1~*3~$3~set~$0~~$1~v~get \"\"~",
                 "SeT k 'it\\'s'~GeT k~set k v bogus~",
                 "set k a\u000bb~get k~set k a\fb~get k~set k \"a\"\u000b~get k~\u000bset k \"a\"\f\"b\"~",
-                // names and arities
+                // unknown commands and wrong arities
                 "foo~",
                 "foo a b c~",
                 "\"fo o\" \"a\\x01b\" 'c'~",

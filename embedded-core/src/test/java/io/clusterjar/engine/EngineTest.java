@@ -159,7 +159,7 @@ class EngineTest {
         assertThat(recorder.fed).isEmpty();
     }
 
-    // ---- the state of the node
+    // ---- node state
 
     @Test
     void shouldRefuseWritesByRoleAndReplicas() {
@@ -197,7 +197,7 @@ class EngineTest {
         assertThat(client.replies()).isEqualTo("+OK\\r\\n$1\\r\\nv\\r\\n");
     }
 
-    /** Redis does nothing else while it sends keys away; what clients are told to wait for it has read before. */
+    /** Monitors see commands delayed by {@code MIGRATE} but, as in Redis, not those postponed by a pause. */
     @Test
     void shouldShowMonitorsWhatKeysOnTheirWayHaveHeld() {
         Client monitor = world.client();
@@ -235,7 +235,7 @@ class EngineTest {
     void shouldCloseAClientThatDoesNotReadItsReplies() {
         world.config().set("client-output-buffer-limit", "normal 1000 0 0");
         client.call("SET k " + "x".repeat(600));
-        client.call("SET long " + "x".repeat(16 * 1024)); // so much is kept for each client anyway
+        client.call("SET long " + "x".repeat(16 * 1024)); // fills the static reply buffer, which is not counted
         client.stall(true);
         client.send("GET long");
         client.send("GET k");
@@ -251,8 +251,8 @@ class EngineTest {
         world.config().set("requirepass", "secret");
         Client stranger = world.client();
         stranger.stall(true);
-        client.stall(true); // came when nobody had to
-        stranger.raw(EngineFixture.request("GET k").repeat(500)); // 34 bytes each, of which 16 KB are not counted
+        client.stall(true); // connected before a password was required
+        stranger.raw(EngineFixture.request("GET k").repeat(500)); // 34 bytes per reply; the first 16 KB are not counted
         assertThat(stranger.isOpen()).isTrue();
         stranger.raw(EngineFixture.request("GET k").repeat(20));
         assertThat(stranger.isOpen()).isFalse();
@@ -400,7 +400,7 @@ class EngineTest {
         return connection.queryBufferCapacity() + connection.out().buffer().length;
     }
 
-    /** There may be thousands, in pools. */
+    /** Connection pools can hold thousands of idle clients. */
     @Test
     void shouldKeepNoLargeBuffersForAClientThatIsSilent() {
         String request = EngineFixture.request("SET k " + "x".repeat(40_000));

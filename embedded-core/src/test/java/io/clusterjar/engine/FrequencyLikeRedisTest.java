@@ -23,7 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What counts as a use of a key, beside a real Redis whose counters count every use. */
+/** Compares LFU counters with redis-server, configured to count every access. */
 @BesideRedis(FrequencyLikeRedisTest.OPTIONS)
 class FrequencyLikeRedisTest {
     static final String OPTIONS = "--maxmemory-policy allkeys-lfu --lfu-log-factor 0 --lfu-decay-time 0 "
@@ -102,7 +102,7 @@ class FrequencyLikeRedisTest {
                     String expected = RespText.show(real.call(RespText.words(line)));
                     String ours = call(line);
                     if (line.startsWith("object idletime ") && expected.matches(":[0-9]\\\\r\\\\n")) {
-                        expected = ":0\\r\\n"; // a second may end between the two, and time stands still for ours
+                        expected = ":0\\r\\n"; // redis-server's clock may cross a second; the fixture's is frozen
                     }
                     if (line.startsWith("object ")) {
                         assertThat(ours).as(line + " in " + script).isEqualTo(expected);

@@ -7,7 +7,7 @@ import io.clusterjar.persistence.MemoryBlobs;
 import io.clusterjar.persistence.RdbInfo;
 import org.junit.jupiter.api.Test;
 
-/** The disk has room for something, but none for what the log is to take. */
+/** Tests recovery when AOF writes fail with a full disk while other files can still be written. */
 class LogOnFullDiskTest {
     private static final String LOG = "appendonlydir/appendonly.aof.1.incr.aof";
     private static final String BASE = "appendonlydir/temp-rewriteaof-appendonly.aof";
@@ -24,7 +24,7 @@ class LogOnFullDiskTest {
         EngineLife life = life();
         assertThat(life.call("INCR n")).isEqualTo(":1");
         disk.refuse(LOG);
-        assertThat(life.call("INCR n")).isEqualTo(":2"); // found out too late, as in Redis
+        assertThat(life.call("INCR n")).isEqualTo(":2"); // the write fails after the command has run, as in Redis
         assertThat(life.call("INCR n")).startsWith("-MISCONF");
 
         assertThat(life.call("BGREWRITEAOF")).isEqualTo("+Background append only file rewriting started");
@@ -84,7 +84,7 @@ class LogOnFullDiskTest {
     void shouldLetNoFileFollowOneThatALossOfPowerMayCutShort() {
         EngineLife life = life();
         life.call("SET a 1");
-        life.call("SET b 2"); // is made to last in a second
+        life.call("SET b 2"); // not yet fsynced
 
         assertThat(life.call("BGREWRITEAOF")).isEqualTo("+Background append only file rewriting started");
         life.world.advance(10);
@@ -95,7 +95,7 @@ class LogOnFullDiskTest {
     @Test
     void shouldNotGoBackToACheckpointThatKnowsNoPlaceInTheLog() {
         EngineLife life = life();
-        life.call("SET k " + "v".repeat(200)); // so another checkpoint is due
+        life.call("SET k " + "v".repeat(200)); // makes a checkpoint due
         disk.refuse(LOG);
         assertThat(life.call("INCR n")).isEqualTo(":1");
         life.world.advance(1500);

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who is answered at length when there is memory for one such reply, or for none. */
+/** Tests the scheduling of large replies when memory suffices for at most one of them. */
 class LongRepliesTest {
     private static final int LONG = 200_000;
 
@@ -39,7 +39,7 @@ class LongRepliesTest {
         assertThat(slow.call("SET short y")).isEqualTo("+OK\\r\\n");
     }
 
-    /** One client is owed a long reply, and there is no memory for another. */
+    /** Leaves one large reply unread and no memory for another. */
     private void fill() {
         slow.stall(true);
         slow.send("GET long");
@@ -82,7 +82,7 @@ class LongRepliesTest {
             slow.call("SET " + i + " y");
         }
         fill();
-        room.mostBytes = Memory.SMALL_BYTES; // enough for the reply, not for what is gathered before
+        room.mostBytes = Memory.SMALL_BYTES; // enough for the reply, but not for collecting the keys
         second.send("KEYS *");
         assertThat(second.replies()).isEmpty();
 
@@ -91,7 +91,7 @@ class LongRepliesTest {
         assertThat(second.replies()).startsWith("*6002");
     }
 
-    /** Else one whose reply is too long for ever would wait for ever, for there is always somebody who reads. */
+    /** Otherwise a client whose reply never fits could wait for ever behind newer clients. */
     @Test
     void shouldLetNobodyPassWhoWaitsLonger() {
         fill();
@@ -140,7 +140,7 @@ class LongRepliesTest {
         assertThat(third.take()).hasSizeGreaterThan(LONG);
     }
 
-    /** What has changed a key cannot be done again, and its client must not take it for refused. */
+    /** A write cannot be repeated, and an error would suggest that it had no effect. */
     @Test
     void shouldCloseWhoseWriteHasNoRoomForItsReply() {
         room.mostBytes = LONG - 1;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** More data than are saved or loaded in one turn. */
+/** Tests saving and loading of data sets that need several event-loop iterations. */
 @Tag("once")
 class ManyKeysTest {
     private static final int KEYS = 20_000;
@@ -208,8 +208,8 @@ class ManyKeysTest {
         node.call("BGSAVE");
         node.world.advance(50);
         long written = node.child.keysWritten();
-        assertThat(written).isBetween(16L, 18L); // 16 MB, then it rests
-        node.call("SET long:0 short"); // what is about to change is written all the same
+        assertThat(written).isBetween(16L, 18L); // pauses after 16 MB until the fsync completes
+        node.call("SET long:0 short"); // keys about to change are still written
         node.call("SET long:1 short");
         node.world.advance(50);
         assertThat(node.child.keysWritten()).isBetween(written, written + 2);

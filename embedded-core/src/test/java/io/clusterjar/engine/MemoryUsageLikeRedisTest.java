@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code MEMORY USAGE} is near what a real Redis says, whatever the type and the encoding. */
+/** Checks that {@code MEMORY USAGE} is close to redis-server's result for every type and encoding. */
 @BesideRedis
 class MemoryUsageLikeRedisTest {
     private static final int LARGE = 3000;
     private static final int CALL = 50;
-    /** Elements are sampled in another order, and tables that grow have other sizes for a while. */
+    /** Sampling order differs, and so do table sizes during rehashing. */
     private static final double TOLERANCE_PERCENT = 15;
-    /** Members of sorted sets are as large as chance has it, which a few do not even out. */
+    /** Skip list nodes have random sizes, which a small sample does not average out. */
     private static final double TOLERANCE_OF_FEW_PERCENT = 60;
 
     private final Engine engine = engine();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands of connections, of publish/subscribe and about the server, beside a real Redis. */
+/** Compares connection, Pub/Sub and server commands with redis-server. */
 @BesideRedis("--enable-debug-command yes --slowlog-log-slower-than 10000000")
 class OwnCommandsLikeRedisTest {
     private final RealRedis redis;
@@ -60,7 +60,7 @@ class OwnCommandsLikeRedisTest {
                 "a subscribe x; a reset; b publish x 1; a get k",
                 "a subscribe x; a publish x 1; b multi; b publish x 2; b publish x 3; b exec",
                 "a subscribe; a publish x; a spublish x; a ssubscribe",
-                // parameters
+                // configuration
                 "a config get maxmemory; a config get max*policy; a config get TimeOut; a config get; a config set; "
                         + "a config set a",
                 "a config set timeout 7; a config get timeout; a config set timeout x hz 20; "
@@ -73,7 +73,7 @@ class OwnCommandsLikeRedisTest {
                         + "a expire l 100; a rename l m; a get nope; a config set notify-keyspace-events Em; "
                         + "a get nope; "
                         + "a set k 1; a config set notify-keyspace-events ''",
-                // the bits count, not the letters that are shown
+                // the n flag applies although CONFIG GET omits it
                 "a config set notify-keyspace-events KEAn; a config get notify-keyspace-events; b psubscribe __key*; "
                         + "a set k 1; a set k 2; a lpush l 1; a config set notify-keyspace-events En; a set j 1; "
                         + "a config set notify-keyspace-events ''",

@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The engine's own commands where a real Redis cannot be asked, or answers by chance. */
+/** Tests connection, Pub/Sub and server commands that cannot be compared with redis-server. */
 class OwnCommandsTest {
     private final EngineFixture world = new EngineFixture(List.of(), new GenericCommands());
     private final EngineCommands commands = new EngineCommands(world.engine());
 
-    /** What clients see of other chance must not tell them: in this world secrets begin anew each time. */
+    /** Passwords must be unpredictable. The fixture's secure source restarts on each use, so they repeat here. */
     @Test
     void shouldMakePasswordsOfSecretChance() {
         EngineFixture.Client client = world.client();
@@ -285,7 +285,7 @@ class OwnCommandsTest {
 
             @Override
             public byte[] readFile(String path) {
-                String follows = "replicaof 127.0.0.1 1\n"; // it is a master by now
+                String follows = "replicaof 127.0.0.1 1\n"; // stale: the node is now a master
                 return Bytes.latin1("# f\u00fcr mich\nuser old +get\n" + follows + "maxmemory 1\n");
             }
 
@@ -335,7 +335,7 @@ class OwnCommandsTest {
         assertThat(monitor.replies()).endsWith("\"set\" \"k\" \"a b\"\\r\\n");
     }
 
-    /** As Redis, where it is a set only when there are none. */
+    /** Redis replies with a set only if there are no subcommands. */
     @Test
     void shouldDescribeSubcommandsAsAnArrayWhenTheClientKnowsSets() {
         EngineFixture.Client client = resp3();

@@ -12,14 +12,14 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Scripts that take more than their turn, and what others do meanwhile. */
+/** Tests scripts that span several event-loop iterations, and their effect on other clients. */
 class PausedScriptsTest {
     private final EngineFixture world = new EngineFixture(List.of("maxmemory=1200000"));
     private final Client client = world.client();
     private final Client other = world.client();
     private final Scripts scripts = new Scripts(world.engine());
 
-    /** Runs a script that takes 300 ms after {@code first}, for {@link #client}. */
+    /** Starts a script on {@link #client} that runs {@code first}, works for 300 ms and returns {@code result}. */
     private void begin(String first, String result) {
         client.send("EVAL \"" + first + " for i = 1, 10 do redis.call('t.sleep', 30) end return " + result + "\" 0");
         assertThat(client.replies()).as("others have their turn").isEmpty();
@@ -58,7 +58,7 @@ class PausedScriptsTest {
         assertThat(reader.replies()).startsWith("-OOM ");
     }
 
-    /** In Redis nobody gives up while a script runs. */
+    /** In Redis, blocked clients do not time out while a script runs. */
     @Test
     void shouldServeWhoWouldHaveGivenUpMeanwhile() {
         other.send("T.TAKE k 100");
@@ -83,7 +83,7 @@ class PausedScriptsTest {
         assertThat(client.replies()).isEqualTo(":1\\r\\n");
     }
 
-    /** Redis reads such a request only when the script is over, and then shows it as any other. */
+    /** Redis reads such a request only after the script ends, so monitors see it normally. */
     @Test
     void shouldShowMonitorsWhatCameMeanwhile() {
         Client monitor = world.client();
@@ -118,7 +118,7 @@ class PausedScriptsTest {
         assertThat(other.call("GET k")).isEqualTo("$-1\\r\\n");
     }
 
-    /** It is judged by the memory that is used when it begins, not when its packet came. */
+    /** The OOM check uses the memory at the start of the script, not at the arrival of the pipeline. */
     @Test
     void shouldWriteWhereARequestBeforeItHasMadeRoom() {
         client.call("SET big " + "x".repeat(400_000));

@@ -45,7 +45,7 @@ class SavingTest {
             saving.start();
         }
 
-        /** Loads what the disk has; whether there was anything. */
+        /** Loads the RDB file. Returns false if there is none. */
         boolean load() {
             SavedFile saved = saving.open(false, line -> {});
             return saved != null && saved.load(Long.MAX_VALUE);
@@ -136,7 +136,7 @@ class SavingTest {
         assertThat(node.saving.lastSaveSeconds()).isBetween(now - 2, now);
     }
 
-    /** What is there of them would take the place of what was saved. */
+    /** A partial data set would overwrite the complete file. */
     @Test
     void shouldNotSaveDataThatAreHalfLoaded() {
         Node node = new Node(disk, "save=1 1");

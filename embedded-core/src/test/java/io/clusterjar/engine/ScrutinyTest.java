@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When the engine looks at single requests, and when it does not. */
+/** Tests that requests are intercepted only while a rule or journal is active. */
 class ScrutinyTest {
     private final EngineFixture world = new EngineFixture();
     private final EngineFixture.Recorder recorder = world.record();

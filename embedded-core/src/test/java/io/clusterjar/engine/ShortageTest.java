@@ -14,11 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of whom when memory runs out in the midst of a command. */
+/** Tests the handling of an {@code OutOfMemoryError} during a command. */
 class ShortageTest {
     private final EngineFixture world = new EngineFixture(List.of(), new HashCommands());
 
-    /** There is no memory for the next change that it hears of. */
+    /** A listener that throws on the next key change. */
     private static final class Shortage implements KeyListener {
         private final OutOfMemoryError error;
         private boolean over;
@@ -46,7 +46,7 @@ class ShortageTest {
         return shortage;
     }
 
-    /** There is no memory once {@code name} has run for the first time. */
+    /** Throws an {@code OutOfMemoryError} after the first execution of the command {@code name}. */
     private void shortageAfter(String name) {
         world.engine().addCallListener(new CallListener() {
             private boolean over;
@@ -78,7 +78,7 @@ class ShortageTest {
         assertThat(client.call("SET k v")).isEqualTo("+OK\\r\\n");
     }
 
-    /** What has no place in its table has changed nothing, while any other want of memory may have cut a change short. */
+    /** A full table leaves the value unchanged. Any other allocation failure may interrupt a modification. */
     @Test
     void shouldRefuseOnlyTheCallWhenACollectionHasNoPlaceLeft() {
         EngineFixture.Client client = world.client();
@@ -91,7 +91,7 @@ class ShortageTest {
         assertThatThrownBy(() -> client.call("HSET h i v")).isInstanceOf(OutOfMemoryError.class);
     }
 
-    /** Or the next EXEC would do it again, be it that of another who has got the connection from a pool. */
+    /** Otherwise the next {@code EXEC} would repeat it, possibly for another user of a pooled connection. */
     @Test
     void shouldEndATransactionThatItCutsShort() {
         EngineFixture.Client client = world.client();
@@ -116,7 +116,7 @@ class ShortageTest {
                 .hasCauseInstanceOf(OutOfMemoryError.class);
     }
 
-    /** A script could catch the error, and go on with it. */
+    /** A script could catch the error and continue with the corrupt value. */
     @Test
     void shouldLetNoScriptHaveAValueThatIsHalfChanged() {
         new Scripts(world.engine());
@@ -128,7 +128,7 @@ class ShortageTest {
                 .hasCauseInstanceOf(OutOfMemoryError.class);
     }
 
-    /** Else it would be taken for that of the next call. */
+    /** Otherwise the next call would receive the stale reply. */
     @Test
     void shouldForgetTheReplyThatAScriptHasNotGot() {
         new Scripts(world.engine());
@@ -147,7 +147,7 @@ class ShortageTest {
                 .isEqualTo("*1\\r\\n$17\\r\\nnot enough memory\\r\\n");
     }
 
-    /** The data are made whole by a new synchronisation, for nobody can go on where the stream has a hole. */
+    /** The stream cannot continue after a lost command, so the replica needs a full resynchronisation. */
     @Test
     void shouldEndTheStreamOfTheMasterForGood() {
         Connection master = world.engine().openMaster(world.client());

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Several clients of a real Redis and of an engine with its own commands: after every step all of them have seen the
- * same. {@code #b} in a request stands for the id of client b.
+ * Runs a multi-client script against an engine and redis-server, and compares what every client receives after each
+ * step. {@code #b} in a request is replaced by the ID of client b.
  */
 final class SideBySide implements AutoCloseable {
     private final RealRedis redis;
@@ -51,7 +51,7 @@ final class SideBySide implements AutoCloseable {
         return commands;
     }
 
-    /** Plays steps between semicolons, each the letter of a client and what it sends. */
+    /** Runs semicolon-separated steps. Each is a client's letter followed by a command. */
     void play(String script) throws IOException {
         List<String> expected = new ArrayList<>();
         List<String> seen = new ArrayList<>();
@@ -71,7 +71,7 @@ final class SideBySide implements AutoCloseable {
         assertThat(String.join("\n", seen)).isEqualTo(String.join("\n", expected));
     }
 
-    /** What a new client of the real Redis and one of ours get, in this order. */
+    /** Sends a command on new connections. Returns redis-server's reply, then the engine's. */
     String[] answers(String line) throws IOException {
         try (Socket socket = connect()) {
             send(socket, line);
@@ -118,7 +118,7 @@ final class SideBySide implements AutoCloseable {
         line(control);
     }
 
-    /** One line, waited for, without its end. */
+    /** Reads one line, blocking, and strips the CRLF. */
     private static String line(Socket socket) throws IOException {
         InputStream in = socket.getInputStream();
         StringBuilder line = new StringBuilder();

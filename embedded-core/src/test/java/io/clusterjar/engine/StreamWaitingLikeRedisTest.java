@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that wait for entries of streams: who gets what, and when, as with a real Redis. */
+/** Compares blocking stream reads with redis-server. */
 @BesideRedis
 class StreamWaitingLikeRedisTest {
     private final RealRedis redis;
@@ -15,7 +15,7 @@ class StreamWaitingLikeRedisTest {
         this.redis = redis;
     }
 
-    /** Steps between semicolons, each the letter of a client and what it sends. */
+    /** See {@link SideBySide#play} for the script format. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -42,7 +42,7 @@ class StreamWaitingLikeRedisTest {
                         + "c xpending s g; a xreadgroup group g p block 0 streams s 0",
                 "c xgroup create s g $ mkstream; c xgroup create s h $; a xreadgroup group g p block 0 streams s >; "
                         + "c xgroup destroy s h; c xadd s 1-1 x y",
-                // Nobody loses his place by what gives him nothing.
+                // A wake-up without entries does not change a client's queue position.
                 "c xadd s 1-1 x y; c xadd t 1-1 x y; c xgroup create s g $; c xgroup create t g $; "
                         + "a xreadgroup group g a block 0 streams s t > >; b xreadgroup group g b block 0 streams t >; "
                         + "c expire s 1000; c persist s; c xdel s 1-1; c xadd t 2-2 x y; c xadd t 3-3 x y",

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Clients that wait for entries of streams as Redis 7.2 lets them: the call is made again when there is an entry, and
- * fails when the group, the key or its type went away. Older servers had other answers.
+ * Tests blocking stream reads. As in Redis 7.2, the command is re-executed when an entry arrives, and fails if the
+ * group or key is removed or the type changes. Older versions reply differently.
  */
 class StreamWaitingTest {
     private final EngineFixture world = new EngineFixture(List.of(), new StreamCommands(), new GenericCommands());

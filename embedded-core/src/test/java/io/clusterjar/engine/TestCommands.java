@@ -20,7 +20,7 @@ import io.clusterjar.store.ValueType;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/** The least commands that show what the engine does around a command. */
+/** Minimal commands for testing the engine's dispatch, blocking and propagation. */
 final class TestCommands implements CommandGroup {
     private enum Row implements CommandRow {
         T_PING("t.ping", -1, CommandFlag.FAST | CommandFlag.LOADING | CommandFlag.STALE),
@@ -28,18 +28,18 @@ final class TestCommands implements CommandGroup {
         T_DB("t.db", 2, CommandFlag.FAST | CommandFlag.LOADING | CommandFlag.STALE),
         T_DEL("t.del", -2, CommandFlag.WRITE, KeySpec.keys(1, -1, KeyFlag.RM)),
         T_PEXPIREAT("t.pexpireat", 3, CommandFlag.WRITE, KeySpec.key(1, KeyFlag.RW)),
-        /** Takes the string at one of the keys, or waits for one: {@code t.take key [key ...] timeoutMs}. */
+        /** Pops the string at the first existing key, or blocks: {@code t.take key [key ...] timeoutMs}. */
         T_TAKE("t.take", -3, CommandFlag.WRITE | CommandFlag.BLOCKING, KeySpec.keys(1, -2, KeyFlag.RW)),
         ASKING("asking", 1, CommandFlag.FAST),
         T_PARK("t.park", 2, CommandFlag.BLOCKING),
         T_SAVE("t.save", 1, CommandFlag.ADMIN | CommandFlag.NO_MULTI),
         T_MUTE("t.mute", 2, CommandFlag.LOADING | CommandFlag.STALE),
-        /** Takes its time, in milliseconds. */
+        /** Advances the clock by the given milliseconds. */
         T_SLEEP("t.sleep", 2, 0),
         T_TWO("t.two", 3, CommandFlag.WRITE, KeySpec.keys(1, 2, KeyFlag.RW)),
         /**
-         * Runs its last words in RESP3 and in a database of its own, and shows the bytes of the reply:
-         * {@code t.within db command ...}.
+         * Runs a nested command in RESP3 on another database and returns its raw reply: {@code t.within db command
+         * ...}.
          */
         T_WITHIN("t.within", -3, CommandFlag.WRITE),
         T_BOX("t.box", -2, 0),

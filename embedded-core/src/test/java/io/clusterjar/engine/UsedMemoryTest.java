@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What data are said to take follows every change of them, also those that are no news to watchers. */
+/** Checks that memory accounting follows every modification, including those that do not signal {@code WATCH}. */
 @Tag("slow")
 class UsedMemoryTest {
     private static final int COUNT = 2000;
@@ -32,7 +32,7 @@ class UsedMemoryTest {
     private final EngineFixture.Client client = clientOf(world);
 
     private static EngineFixture.Client clientOf(EngineFixture world) {
-        new EngineCommands(world.engine()); // SELECT among them
+        new EngineCommands(world.engine()); // registers SELECT
         return world.client();
     }
 
@@ -118,7 +118,7 @@ class UsedMemoryTest {
         assertThat(Allocated.inUseBytes() - before).isLessThan(20_000_000);
     }
 
-    /** The next one may not come for hours. */
+    /** The next request may not arrive for hours. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -138,7 +138,7 @@ class UsedMemoryTest {
         assertThat(Allocated.inUseBytes() - before).isLessThan(20_000_000);
     }
 
-    /** They may be all that is in the way of new ones. */
+    /** Those pages may be all that prevents new writes. */
     @Test
     void shouldSoonGiveBackThePagesOfDeletedKeysWhenMemoryIsScarce() {
         boolean[] full = {false};

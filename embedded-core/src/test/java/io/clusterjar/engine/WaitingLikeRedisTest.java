@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Several clients that wait for each other's writes: who gets what, and when, as with a real Redis. */
+/** Compares with redis-server which blocked clients are served, and in which order. */
 @BesideRedis
 @Tag("once")
 class WaitingLikeRedisTest {
-    /** A function that makes any call; {@code \x23} is the mark that a conversation would take for a client's id. */
+    /** Runs any command. {@code \x23} escapes {@code #}, which {@link Conversation} reads as a client ID. */
     private static final String LIBRARY = "FUNCTION LOAD REPLACE \"\\x23!lua name=any\\n"
             + "redis.register_function('run', function(keys, args) return redis.call(unpack(args)) end)\"";
 
@@ -35,7 +35,7 @@ class WaitingLikeRedisTest {
         this.ours = ours;
     }
 
-    /** Steps between semicolons, each the letter of a client and what it sends. */
+    /** A script has semicolon-separated steps. Each is a client's letter followed by a command. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -58,7 +58,7 @@ class WaitingLikeRedisTest {
                 "a blpop k 0; b blpop k 0; c multi; c rpush k 1; c rpush k 2; c exec",
                 "a blpop k x; a blpop k -1; a blpop k",
                 "a blpop k 0; b brpop k 0; c rpush k 1 2 3; c lrange k 0 -1",
-                // what serves them forbids it at once
+                // the transaction that unblocks the clients also makes their commands fail or pause
                 "a blpop k 0; b blpop k 0; c multi; c rpush k 1; c client pause 100000 write; c exec; "
                         + "c client unpause; c rpush k 2 3; c lrange k 0 -1",
                 "a blmove k l left right 0; b blpop k 0; c multi; c rpush k 1 2; c config set maxmemory 1; c exec; "
@@ -70,7 +70,7 @@ class WaitingLikeRedisTest {
         assertThat(Conversation.of(ours.port(), script)).isEqualTo(Conversation.of(redis.port(), script));
     }
 
-    // ---- whatever makes a key
+    // ---- every way to create a key
 
     @Test
     void shouldServeThoseWhoWaitForListsWhateverMakesThem() throws IOException {
@@ -135,7 +135,7 @@ class WaitingLikeRedisTest {
                 """ + EVERYTHING);
     }
 
-    /** What changes, replaces and removes the stream of a group for which somebody waits. */
+    /** Covers the commands that modify, replace or remove a stream while a group reader is blocked on it. */
     @Test
     void shouldTellThoseInAGroupWhateverBecomesOfIt() throws IOException {
         List<String> before = List.of(
@@ -215,13 +215,13 @@ class WaitingLikeRedisTest {
             set k x; c del k
             """;
 
-    /** Two clients wait for {@code k}, and one makes it; what is left over is made for them afterwards. */
+    /** Scenarios in which two clients block on {@code k} and a third creates it. */
     private final class Scenes {
         private final String atLast;
         private final List<String> before;
         private final List<String> waits;
 
-        /** {@code before} is there when they begin to wait, and {@code atLast} serves all who wait then. */
+        /** {@code setup} runs before the clients block. {@code finalWrite} serves those still blocked at the end. */
         Scenes(List<String> before, List<String> waits, String atLast) {
             this.before = before;
             this.waits = waits;
@@ -256,7 +256,7 @@ class WaitingLikeRedisTest {
                     + "; c client unblock #a; c client unblock #b";
         }
 
-        /** What {@code DUMP} says of the source, as a word of a script. */
+        /** Returns the {@code DUMP} payload of {@code src} as a quoted argument. */
         private String payload() {
             try (RespClient client = redis.connect()) {
                 prepare(client);

@@ -144,7 +144,7 @@ class WaitingTest {
         assertThat(second.replies()).isEqualTo(":7\\r\\n");
     }
 
-    /** As since Redis 7.2, where the whole call is made again; before, the key that was written first won. */
+    /** Redis 7.2 re-executes the whole command. In older versions the first key written wins. */
     @Test
     void shouldTakeTheFirstOfItsKeysInItsOwnOrder() {
         first.send("T.TAKE x k 0");

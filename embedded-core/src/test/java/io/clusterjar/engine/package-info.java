@@ -1,3 +1,3 @@
-/** Tests of the engine, with a clock, timers and streams that the test moves by hand. */
+/** Engine tests, with a manually driven clock, timers and streams. */
 @org.jspecify.annotations.NullMarked
 package io.clusterjar.engine;

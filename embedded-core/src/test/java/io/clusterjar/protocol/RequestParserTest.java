@@ -29,7 +29,7 @@ class RequestParserTest {
             requests.add(String.join("|", words));
         }
         parser.keepRest();
-        java.util.Arrays.fill(chunk, (byte) '?'); // the network's buffer is used again
+        java.util.Arrays.fill(chunk, (byte) '?'); // simulates reuse of the receive buffer
         return requests;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.base.Memory;
 import org.junit.jupiter.api.Test;
 
-/** Replies for which there is no memory. */
+/** Tests replies that exceed the available memory. */
 class RespWriterTest {
     private int asked;
 

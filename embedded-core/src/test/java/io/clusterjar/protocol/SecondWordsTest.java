@@ -19,7 +19,7 @@ class SecondWordsTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** What is seen when the first request was read; null when it is the last. */
+    /** Parses the first request and returns the lookahead keys. The list is empty if no request follows. */
     private List<String> seen(byte[] stream, int length) {
         parser.feed(stream, 0, length);
         parser.next();

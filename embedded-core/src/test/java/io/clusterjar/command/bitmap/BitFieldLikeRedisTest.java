@@ -8,7 +8,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** Numbers of any width in bitmaps, with every option and error, against a real Redis. */
+/** Compares {@code BITFIELD}, including options and errors, with redis-server. */
 @BesideRedis
 class BitFieldLikeRedisTest {
     private final RealRedis redis;

@@ -11,7 +11,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** Every command on bitmaps, with every option and error, and its effects, against a real Redis. */
+/** Compares the bitmap commands, including options, errors and effects, with redis-server. */
 @BesideRedis(SameEffects.OPTIONS)
 class BitmapCommandsLikeRedisTest {
     private final RealRedis redis;

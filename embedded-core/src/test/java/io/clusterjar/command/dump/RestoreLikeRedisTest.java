@@ -14,7 +14,7 @@ import io.clusterjar.testing.RespText;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** {@code RESTORE}, its options and errors and their order, against a real Redis. */
+/** Compares {@code RESTORE}, including options and error precedence, with redis-server. */
 @BesideRedis
 class RestoreLikeRedisTest {
     private final RealRedis redis;
@@ -23,7 +23,7 @@ class RestoreLikeRedisTest {
         this.redis = redis;
     }
 
-    /** The payload of {@code 5} in the quoting of {@code redis-cli}, made by the real server. */
+    /** Returns redis-server's {@code DUMP} payload for the value 5, in {@code redis-cli} quoting. */
     private String payload() {
         try (RespClient client = redis.connect()) {
             client.call("SET", "made", "5");

@@ -7,7 +7,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** What commands on strings, hashes and keys propagate and notify of, against a real Redis. */
+/** Compares the notifications and propagation of string, hash and generic commands with redis-server. */
 @BesideRedis(SameEffects.OPTIONS)
 class EffectsLikeRedisTest {
     private final RealRedis redis;

@@ -7,7 +7,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** Every command on keys of any type, with every option and error, against a real Redis. */
+/** Compares the generic key commands, including options and errors, with redis-server. */
 @BesideRedis
 class GenericCommandsLikeRedisTest {
     private final RealRedis redis;

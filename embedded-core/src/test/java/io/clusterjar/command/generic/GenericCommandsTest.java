@@ -8,7 +8,7 @@ import io.clusterjar.command.string.StringCommands;
 import io.clusterjar.config.ConfigKey;
 import org.junit.jupiter.api.Test;
 
-/** What cannot be asked of a real Redis on one port: time that passes, cluster mode, parameters. */
+/** Tests generic commands that depend on the clock, cluster mode or configuration. */
 class GenericCommandsTest {
     private final CallFixture node = new CallFixture(new GenericCommands(), new StringCommands(), new HashCommands());
 

@@ -7,7 +7,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** The rows of the commands on strings, hashes and keys, against {@code COMMAND INFO} of a real Redis. */
+/** Compares the definitions of string, hash and generic commands with redis-server's {@code COMMAND INFO}. */
 @BesideRedis
 class RowsLikeRedisTest {
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a scan promises: whatever is there from its first call to its last is shown, while all else comes and goes. */
+/** Tests the {@code SCAN} guarantee: an element that exists throughout a scan is returned despite other changes. */
 class ScansTest {
     private final CallFixture node = new CallFixture(
             new GenericCommands(),
@@ -32,7 +32,7 @@ class ScansTest {
             node.run("SET stays" + i + " v");
         }
         Set<String> seen = scan("SCAN ", "COUNT 7", turn -> {
-            for (int i = 0; turn < 30 && i < 100; i++) { // from 300 keys to 3300: three times twice the table
+            for (int i = 0; turn < 30 && i < 100; i++) { // from 300 to 3,300 keys, so the table doubles three times
                 node.run("SET comes" + turn + "-" + i + " v");
             }
         });

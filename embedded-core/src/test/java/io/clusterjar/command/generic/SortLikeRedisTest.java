@@ -16,7 +16,7 @@ import io.clusterjar.testing.RealRedis;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code SORT} with every option and error, against a real Redis. */
+/** Compares {@code SORT}, including options and errors, with redis-server. */
 @BesideRedis(SameEffects.OPTIONS)
 class SortLikeRedisTest {
     private static final String KEYS = """
@@ -55,7 +55,7 @@ class SortLikeRedisTest {
         SameAsRedis.table(redis, KEYS + table, groups());
     }
 
-    /** Which of them come first follows from how a real Redis sorts. */
+    /** The order of ties depends on Redis' sorting algorithm. */
     @Test
     void shouldChooseAsRedisAmongEqualTextWeights() {
         StringBuilder table = new StringBuilder();
@@ -228,7 +228,7 @@ class SortLikeRedisTest {
                 """);
     }
 
-    /** What counts is how much the elements take once they are stored, not how long they are. */
+    /** The encoding depends on the stored size of the elements, not on their text length. */
     @Test
     void shouldStoreInTheEncodingOfRedis() {
         StringBuilder integers = new StringBuilder();

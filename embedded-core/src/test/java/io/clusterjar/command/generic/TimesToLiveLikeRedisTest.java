@@ -7,7 +7,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** When keys end, with every option and error, against a real Redis. */
+/** Compares the expiry commands, including options and errors, with redis-server. */
 @BesideRedis
 class TimesToLiveLikeRedisTest {
     private final RealRedis redis;

@@ -12,9 +12,10 @@ import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every command on places, with every option and error, and its effects, against a real Redis.
+ * Compares the geo commands, including options, errors and effects, with redis-server.
  *
- * <p>Redis 7.2 rounds distances after scaling them, an older server its decimal digits: no distance here lies between.
+ * <p>Redis 7.2 rounds distances after scaling, while older versions round the decimal digits. Both give the same result
+ * for the distances used here.
  */
 @BesideRedis(SameEffects.OPTIONS)
 class GeoCommandsLikeRedisTest {

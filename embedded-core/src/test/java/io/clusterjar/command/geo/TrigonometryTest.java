@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Sines and their like, against series with sixty digits: rounded right but for one in thousands. */
+/** Compares trigonometric functions with 60-digit Taylor series. At most one result in 2,000 may be off by one ULP. */
 class TrigonometryTest {
     private static final MathContext DIGITS = new MathContext(60);
     private static final int SAMPLES = 2_000;
@@ -32,7 +32,7 @@ class TrigonometryTest {
         return series(x, 0).doubleValue();
     }
 
-    /** Newton's way from what is nearly right. */
+    /** Refines the JDK's result with one Newton step. */
     private static double asin(double y) {
         double near = StrictMath.asin(y);
         BigDecimal off = new BigDecimal(y).subtract(series(near, 1));

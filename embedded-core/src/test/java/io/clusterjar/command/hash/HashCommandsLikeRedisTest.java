@@ -6,7 +6,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** Every command on hashes, with every option and error, against a real Redis. */
+/** Compares the hash commands, including options and errors, with redis-server. */
 @BesideRedis
 class HashCommandsLikeRedisTest {
     private final RealRedis redis;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What {@code HRANDFIELD} promises; which fields it draws is chance, which a real Redis cannot be asked about. */
+/** Tests the guarantees of {@code HRANDFIELD}, whose random replies cannot be compared with redis-server. */
 class HashRandomTest {
     private static final int FIELDS = 30;
 
@@ -19,7 +19,7 @@ class HashRandomTest {
 
     @Test
     void shouldDrawDifferentFieldsWhenTheCountIsPositive() {
-        for (String padding : new String[] {"", "x".repeat(100)}) { // a listpack, a table
+        for (String padding : new String[] {"", "x".repeat(100)}) { // listpack and hashtable encodings
             hash(padding);
             for (int count : new int[] {1, 2, 9, 10, 11, 29, 30, 31}) {
                 List<String> drawn = words("HRANDFIELD h " + count);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every command on HyperLogLogs, the bytes of the strings that they make, and their effects, against a real Redis. */
+/** Compares the HyperLogLog commands, their stored bytes and their effects with redis-server. */
 @BesideRedis(SameEffects.OPTIONS)
 class HyperLogLogCommandsLikeRedisTest {
     private static final String EMPTY_HEADER = "HYLL\\x01\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00\\x00";
@@ -247,7 +247,7 @@ class HyperLogLogCommandsLikeRedisTest {
                 """, new HyperLogLogCommands(), new StringCommands());
     }
 
-    /** Grows until the registers overflow the sparse form and beyond; the strings are the same all the way. */
+    /** Compares the stored bytes at each step, through the conversion from sparse to dense. */
     @ParameterizedTest
     @ValueSource(longs = {0, 18, 40, 300, 3000, 6000})
     void shouldHoldTheSameBytesWhenItGrows(long sparseMaxBytes) {

@@ -10,7 +10,7 @@ import io.clusterjar.testing.RealRedis;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Every command on lists, with every option and error, against a real Redis. */
+/** Compares the list commands, including options and errors, with redis-server. */
 @BesideRedis
 class ListCommandsLikeRedisTest {
     private final RealRedis redis;

@@ -9,7 +9,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** Every command on sets, with every option and error, against a real Redis. */
+/** Compares the set commands, including options and errors, with redis-server. */
 @BesideRedis
 class SetCommandsLikeRedisTest {
     private final RealRedis redis;

@@ -5,9 +5,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Replies about groups and consumers, made comparable between a server whose clock goes on and one whose clock stands.
- */
+/** Normalises consumer group replies, so that a server with a running clock can be compared with a frozen fixture. */
 final class ShownStream {
     private static final long GRAIN_MS = 10_000;
     private static final Pattern WALL_TIME = Pattern.compile(":\\d{13}\\\\r\\\\n");
@@ -19,7 +17,7 @@ final class ShownStream {
 
     private ShownStream() {}
 
-    /** A reply without times; consumers show what they showed before 7.2. */
+    /** Masks times and removes the consumer fields added in Redis 7.2. */
     static String timeless(byte[] reply) {
         String text = RespText.show(reply);
         text = WALL_TIME.matcher(text).replaceAll(":T\\\\r\\\\n");

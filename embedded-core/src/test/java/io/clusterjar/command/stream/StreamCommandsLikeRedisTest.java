@@ -12,14 +12,15 @@ import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
 /**
- * Commands on entries of streams, with every option and error, against a real Redis. An older server is not asked where
+ * Compares the stream entry commands, including options and errors, with redis-server. These cases changed in Redis 7.2
+ * and are tested separately:
  *
- * <ul>
- *   <li>a list of streams is unbalanced: the error has another text before 7.2;
- *   <li>a timeout is too large: before 7.2 it overflowed;
- *   <li>{@code ms-*} meets the greatest number within these milliseconds: before 7.2 the error spoke of large elements;
- *   <li>{@code XSETID} goes behind a deleted id: before 7.2 the last entry alone was looked at.
- * </ul>
+ * <pre>
+ *   unbalanced list of streams      the error text was different
+ *   excessive timeout               it overflowed
+ *   ms-* at the maximum sequence    the error reported an oversized element
+ *   XSETID below a deleted ID       only the last entry was checked
+ * </pre>
  */
 @BesideRedis
 class StreamCommandsLikeRedisTest {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What commands on streams notify and propagate, against a real Redis. */
+/** Compares the notifications and propagation of stream commands with redis-server. */
 @BesideRedis(SameEffects.OPTIONS)
 class StreamEffectsLikeRedisTest {
     private final RealRedis redis;

@@ -12,10 +12,11 @@ import io.clusterjar.testing.RespText;
 import org.junit.jupiter.api.Test;
 
 /**
- * Commands on consumer groups, with every option and error, against a real Redis. Lines that begin with {@code %} are
- * compared without times, which go on there and stand still here, and without what consumers show since 7.2 only: when
- * they were last given an entry. An older server is not asked where {@code XREADGROUP} or {@code XCLAIM} find nothing
- * for a new consumer: since 7.2 it exists all the same.
+ * Compares the consumer group commands, including options and errors, with redis-server. Replies to lines that start
+ * with {@code %} pass through {@link ShownStream#timeless}.
+ *
+ * <p>The tables omit {@code XREADGROUP} and {@code XCLAIM} calls that find nothing for a new consumer, because only
+ * Redis 7.2 and later create the consumer then.
  */
 @BesideRedis
 class StreamGroupsLikeRedisTest {

@@ -5,7 +5,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** Every command on strings, with every option and error, against a real Redis. */
+/** Compares the string commands, including options and errors, with redis-server. */
 @BesideRedis
 class StringCommandsLikeRedisTest {
     private final RealRedis redis;

@@ -5,7 +5,7 @@ import io.clusterjar.testing.BesideRedis;
 import io.clusterjar.testing.RealRedis;
 import org.junit.jupiter.api.Test;
 
-/** Every command on sorted sets, with every option and error, against a real Redis. */
+/** Compares the sorted set commands, including options and errors, with redis-server. */
 @BesideRedis
 class SortedSetCommandsLikeRedisTest {
     private final RealRedis redis;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.command.CallFixture;
 import org.junit.jupiter.api.Test;
 
-/** What commands on sorted sets say of their changes, and what only Redis 7.2 answers. */
+/** Tests the propagation of sorted set commands, and options added in Redis 7.2. */
 class SortedSetPropagationTest {
     @Test
     void shouldPropagateWhatWasTakenWhenPopping() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What rules make of a user: what is told of him, and what he may. */
+/** Tests how ACL rules are parsed, described and enforced. */
 class UsersTest {
     private record Row(int number, CommandSpec spec, List<Row> children) implements RuledCommand {}
 
@@ -72,7 +72,7 @@ class UsersTest {
         }
     }
 
-    /** A user that a file defines is one again when he is written to it. */
+    /** A user from a configuration file must be written back unchanged. */
     @Test
     void shouldWriteNamesAndPatternsAsPeopleDo() {
         ServerConfig config = new ServerConfig();
@@ -94,7 +94,7 @@ class UsersTest {
         return alice;
     }
 
-    /** What {@code user} lacks for a request, or {@code yes}. */
+    /** Returns the reason and object of the denial, or {@code yes} if the request is allowed. */
     private String verdict(User user, String request) {
         Args args = Args.of(RespText.words(request));
         RuledCommand command = table.rows.get(args.text(0) + (args.text(0).equals("config") ? "|" + args.text(1) : ""));
@@ -192,7 +192,7 @@ class UsersTest {
         "+@all &c*, subscribe c1 x, channel x",
         "+@all &c*, psubscribe c*, yes",
         "+@all &c*, psubscribe c1, channel c1",
-        // what any part allows is allowed; what none does is told by the part that came furthest
+        // any selector can allow a request; otherwise the most specific denial is reported
         "+get ~a (+set ~b), get a, yes",
         "+get ~a (+set ~b), set b, yes",
         "+get ~a (+set ~b), set a, key a",

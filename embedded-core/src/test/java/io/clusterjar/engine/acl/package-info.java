@@ -1,4 +1,4 @@
-/** Users and their rules, without a node around them. */
+/** Unit tests of ACL users and rules. */
 @NullMarked
 package io.clusterjar.engine.acl;
 

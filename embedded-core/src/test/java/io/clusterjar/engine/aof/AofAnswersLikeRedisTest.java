@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What clients hear about the log, and which files it has, of our node and of a real one. */
+/** Compares AOF-related replies and file names with redis-server. */
 @Tag("once")
 class AofAnswersLikeRedisTest {
     private static final List<String> REQUESTS = List.of(
@@ -88,7 +88,7 @@ class AofAnswersLikeRedisTest {
         }
     }
 
-    /** Beside a single file of an older server, which is loaded when somebody asks for it, and else stays. */
+    /** Starts with a legacy single-file AOF, which is loaded on request and otherwise left in place. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -118,7 +118,7 @@ class AofAnswersLikeRedisTest {
         }
     }
 
-    /** The manifest, and all files as soon as none is left that it does not name. */
+    /** Returns the manifest and the AOF file names, after waiting for unlisted files to be deleted. */
     private static String files(Path directory) throws IOException {
         long endNs = System.nanoTime() + 5_000_000_000L;
         while (true) {
@@ -131,7 +131,7 @@ class AofAnswersLikeRedisTest {
                         .toList()
                         .toString();
             } catch (UncheckedIOException e) {
-                continue; // one was deleted meanwhile
+                continue; // a file was deleted during the walk
             }
             boolean deleted = names.split("/").length - 2 == manifest.lines().count() && !manifest.contains("type h");
             if (deleted || System.nanoTime() - endNs > 0) {
@@ -149,7 +149,7 @@ class AofAnswersLikeRedisTest {
         return answers;
     }
 
-    /** What is told of the log when nothing is being rewritten, without what depends on time and sizes. */
+    /** Waits until no rewrite is pending and returns the AOF fields of {@code INFO}, without times and sizes. */
     private static String settled(RespClient client) {
         String info = "";
         while (!info.contains("aof_rewrite_in_progress:0") || !info.contains("aof_rewrite_scheduled:0")) {

@@ -28,7 +28,7 @@ class AofFilesTest {
         Disk.Appender firstBase = first.createBase();
         write(firstBase, "data ");
         write(second.createBase(), "others");
-        filesOf("c.aof").removeTemporary(); // as a node does that starts
+        filesOf("c.aof").removeTemporary(); // as at node start-up
         write(firstBase, "of a");
         first.putBaseInPlace(true, false, 0);
         second.putBaseInPlace(true, false, 0);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One directory that our node and a real server open in turn: each loads what the other has logged, and goes on. */
+/** Opens one directory alternately with an embedded node and redis-server. Each loads and extends the other's AOF. */
 @Tag("once")
 class AofLikeRedisTest {
     private static final int WRITES = 150;
@@ -35,7 +35,7 @@ class AofLikeRedisTest {
     private EmbeddedRedisBuilder ours(String preamble) {
         return EmbeddedRedis.builder()
                 .directory(directory)
-                .replicas(1) // so that the log ends with a word about replication
+                .replicas(1) // makes the AOF end with a replication annotation
                 .config("appendonly", "yes")
                 .config("aof-use-rdb-preamble", preamble)
                 .config("aof-timestamp-enabled", "yes");
@@ -46,7 +46,7 @@ class AofLikeRedisTest {
                 new Socket(redis.initialMaster().host(), redis.initialMaster().port()));
     }
 
-    /** Writes of every kind, before and after a rewriting; what the data look like then. */
+    /** Writes all data types before and after a rewrite, and returns the resulting digest. */
     private static String write(RespClient client, long seed) {
         client.call(
                 "FUNCTION",
@@ -55,7 +55,7 @@ class AofLikeRedisTest {
                 "#!lua name=l\nredis.register_function('f" + seed + "', function() return 1 end)");
         new RandomWrites(seed).to(client, WRITES);
         new RandomStreamWrites(seed).to(client, WRITES);
-        for (int i = 0; i < 520; i++) { // more than is kept packed
+        for (int i = 0; i < 520; i++) { // exceeds the listpack and intset limits
             client.call("HSET", "large hash", "f" + i, "v" + i);
             client.call("ZADD", "large sorted set", i + ".25", "m" + i);
             client.call("SADD", "large set", "m" + i);
@@ -138,7 +138,7 @@ class AofLikeRedisTest {
         }
     }
 
-    /** As a server writes it that is older than 7.0, or newer with an old file beside it. */
+    /** Loads a single-file AOF as written before Redis 7.0. */
     @ParameterizedTest
     @CsvSource({"yes", "no"})
     void shouldMoveInASingleFile(String preamble) throws IOException {

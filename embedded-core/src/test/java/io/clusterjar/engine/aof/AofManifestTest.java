@@ -33,7 +33,7 @@ class AofManifestTest {
                 .isEqualTo("file log.2.base.aof seq 2 type b\nfile log.2.incr.aof seq 2 type i\n");
     }
 
-    /** Or it would be deleted with what is left of the first. */
+    /** Otherwise the new file would be deleted together with the history file. */
     @Test
     void shouldGiveNoIncrementTheNameOfAnother() {
         AofManifest manifest = AofManifest.EMPTY.withIncrement("log").withBase("log", true, 0);

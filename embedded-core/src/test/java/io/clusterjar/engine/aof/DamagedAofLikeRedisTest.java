@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A log that makes no sense: neither a node of ours nor a real server starts with it, both say why in the same words,
- * and ours leaves every file as it was.
+ * Checks that an embedded node and redis-server reject a corrupt AOF with the same message, and that the embedded node
+ * leaves the files unchanged.
  */
 class DamagedAofLikeRedisTest {
     private static final String SET = "*3\\r\\n$3\\r\\nSET\\r\\n$1\\r\\nk\\r\\n$1\\r\\nv\\r\\n";
@@ -69,7 +69,7 @@ class DamagedAofLikeRedisTest {
         check(text, where);
     }
 
-    /** What follows may be all that is left of the data: it is not taken for the end of a request that was cut short. */
+    /** The rest of the file may be the only copy of the data. It must not be mistaken for a truncated command. */
     @Test
     void shouldNotCutOffWhatFollowsADamagedCount() throws IOException {
         write("appendonly.aof.manifest", BASE + "\\n" + INCREMENT + "\\n");
@@ -147,7 +147,7 @@ class DamagedAofLikeRedisTest {
         assertThat(realServer()).contains(text);
     }
 
-    /** What a real server says that loads the same files, and ends. */
+    /** Starts redis-server on the same files and returns its output after it exits. */
     private String realServer() throws IOException {
         Path home = directory.resolve("node-1");
         Process process = new ProcessBuilder(

@@ -10,7 +10,7 @@ import io.clusterjar.testing.Allocated;
 import java.io.ByteArrayOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** The base of a log without an RDB; that Redis reads it is seen elsewhere. */
+/** Tests AOF bases without an RDB preamble. {@link AofLikeRedisTest} checks that Redis can load them. */
 class DataAsCommandsTest {
     private static KeyEntry entry(int lengthBytes) {
         StringValue value = StringValue.zeros(lengthBytes);

@@ -10,21 +10,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that has room for other files, but only for half of what comes for some; and takes nothing that a loss of
- * power may leave empty, or cut short where more follows.
+ * An in-memory disk that fails writes to selected files halfway, and asserts crash safety. A replaced file must be
+ * fsynced, and so must every AOF increment in a manifest except the last.
  */
 public final class StubbornDisk implements Disk {
     private final Disk disk = new MemoryDisk("/data");
     private final Set<String> full = new HashSet<>();
-    /** What would not survive a loss of power as a whole. */
+    /** Files with writes that a power failure could lose. */
     private final Set<String> unsynced = new HashSet<>();
 
-    /** It takes nothing as a whole for the file of that name from now on. */
+    /** Makes writes to the file fail with ENOSPC. */
     public void refuse(String name) {
         full.add(name);
     }
 
-    /** It has room for that file again. */
+    /** Lets writes to the file succeed again. */
     public void take(String name) {
         full.remove(name);
     }
@@ -101,7 +101,7 @@ public final class StubbornDisk implements Disk {
         @Override
         public void write(byte[] bytes, int offset, int length) {
             if (full.contains(name)) {
-                file.write(bytes, offset, length / 2); // as far as there is room
+                file.write(bytes, offset, length / 2); // partial write
                 throw Disk.failure("write " + name + ": No space left on device");
             }
             file.write(bytes, offset, length);

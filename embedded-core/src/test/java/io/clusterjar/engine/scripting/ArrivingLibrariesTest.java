@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Libraries of a snapshot that is loaded beside the data, as with {@code repl-diskless-load swapdb}. */
+/** Tests function libraries that are loaded alongside the current data, as with {@code repl-diskless-load swapdb}. */
 class ArrivingLibrariesTest {
     private final EngineFixture world = new EngineFixture();
     private final Libraries libraries = world.engine().libraries();

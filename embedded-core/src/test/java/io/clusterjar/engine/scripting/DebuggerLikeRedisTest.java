@@ -18,9 +18,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Sessions with the debugger of scripts, word by word as with a real server. */
+/** Compares Lua debugger sessions with redis-server, byte for byte. */
 class DebuggerLikeRedisTest {
-    /** A script, and what is said to its debugger; words are parted by blanks. */
+    /** A script and the debugger commands to send. Arguments are separated by spaces. */
     private record Session(String mode, String script, String... commands) {
         @Override
         public String toString() {
@@ -173,7 +173,7 @@ class DebuggerLikeRedisTest {
         assertThat(talk(session, own(), own())).isEqualTo(expected);
     }
 
-    /** All that is heard, until the connection ends; then what was left behind. */
+    /** Returns all replies until the connection closes, followed by the resulting key values. */
     private static String talk(Session session, RespClient client, RespClient other) {
         StringBuilder heard = new StringBuilder();
         try (client;

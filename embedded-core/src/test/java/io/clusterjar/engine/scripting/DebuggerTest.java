@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What others see of a script that is debugged. */
+/** Tests how a debugging session affects other clients and replicas. */
 @Tag("once")
 class DebuggerTest {
     private static final String WRITES = """
@@ -35,7 +35,7 @@ class DebuggerTest {
         return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
-    /** A client whose script stands before its first line. */
+    /** Returns a client whose script is stopped before its first line. */
     private static RespClient debug(int port, String mode, String script) throws IOException {
         RespClient client = connect(port);
         assertThat(client.call("SCRIPT", "DEBUG", mode)).isEqualTo("+OK\r\n");
@@ -96,7 +96,7 @@ class DebuggerTest {
                     RespClient other = connect(node.port())) {
                 CompletableFuture<String> read = CompletableFuture.supplyAsync(() -> other.call("GET", "k"));
                 assertThat(debugger.call("s")).contains("<redis> set k by the script");
-                cluster.clock().advance(Duration.ofMinutes(1)); // somebody thinks
+                cluster.clock().advance(Duration.ofMinutes(1)); // the user pauses at the prompt
                 assertThat(cluster.masterOf("k")).isSameAs(node);
                 assertThat(read).isNotDone();
                 assertThat(debugger.call("c")).contains("<endsession>");
@@ -118,7 +118,7 @@ class DebuggerTest {
 
     @Test
     void shouldTalkToRedisCli(@TempDir Path directory) throws Exception {
-        RedisCli.binary(); // or there is nothing to ask with
+        RedisCli.binary(); // requires redis-cli before starting a node
         Path script = Files.writeString(directory.resolve("script.lua"), WRITES);
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
             String port = Integer.toString(redis.port());

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What others hear of a function: replicas, those who look on, wait, watch or keep copies; and how it is counted. */
+/** Compares the effects of functions on replicas, other clients and statistics with redis-server. */
 @BesideRedis("--enable-debug-command yes")
 class FunctionsAmongOthersLikeRedisTest {
-    /** A function that calls what it is given, one that calls it twice, and one that fails. */
+    /** Functions that run their arguments as a command: once, twice, before failing, or read-only. */
     private static final String LIBRARY = """
             #!lua name=lib
             local function call(keys, args) return redis.call(unpack(args)) end

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
-/** Libraries of functions, what they may do and what is wrong with them: the bytes of a real server. */
+/** Compares function libraries, their sandbox and their errors with redis-server, byte for byte. */
 @BesideRedis
 class FunctionsLikeRedisTest {
     private static final String HEADER = "#!lua name=lib\n";
@@ -43,7 +43,7 @@ class FunctionsLikeRedisTest {
         }
     }
 
-    /** Loads a library whose only function {@code f} has that body, and calls it. */
+    /** Queues requests that load and call a function {@code f} with the given body. */
     private void askBody(String body) {
         ask(
                 "FUNCTION",
@@ -53,7 +53,7 @@ class FunctionsLikeRedisTest {
         ask("FCALL", "f", "2", "k1", "k2", "a1", "a2");
     }
 
-    /** Sends the same requests to both, who hold no libraries before. */
+    /** Flushes both servers, sends the queued requests and compares the replies. */
     private void compare() throws IOException {
         SoftAssertions softly = new SoftAssertions();
         try (RespClient real = connect(redis.port());
@@ -273,7 +273,7 @@ class FunctionsLikeRedisTest {
                 "return print",
                 "return type(cjson) .. type(bit) .. type(struct) .. type(cmsgpack)",
                 "local r = {} for k, v in pairs(redis) do r[#r + 1] = k .. ':' .. type(v) end table.sort(r) return r",
-                // 7.2.11 took the three away
+                // Redis 7.2.11 removed these three globals
                 "local r = {} for k, v in pairs(_G) do if k ~= 'newproxy' and k ~= 'setfenv' and k ~= 'getfenv' then "
                         + "r[#r + 1] = k .. ':' .. type(v) end end table.sort(r) return r"
             }) {
@@ -294,7 +294,7 @@ class FunctionsLikeRedisTest {
         compare();
     }
 
-    /** Some keep objects by what {@code tostring} says of them. */
+    /** Some libraries use the result of {@code tostring} as an object's identity. */
     @Test
     void shouldCallAnObjectTheSameInEachCall() throws IOException {
         ask("FUNCTION", "LOAD", HEADER + """
@@ -333,7 +333,7 @@ class FunctionsLikeRedisTest {
         compare();
     }
 
-    // ---- the commands
+    // ---- commands
 
     @Test
     void shouldRefuseAsRedisDoes() throws IOException {

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Scripts that do not end: what others are told meanwhile, and how they can be ended. */
+/** Compares {@code BUSY} replies and the killing of long-running scripts with redis-server. */
 @BesideRedis("--busy-reply-threshold 50")
 @Tag("once")
 class LongScriptsLikeRedisTest {
@@ -35,7 +35,7 @@ class LongScriptsLikeRedisTest {
         return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
-    /** What is answered while {@code script} runs too long, and at last to who has sent it. */
+    /** Sends {@code requests} while {@code script} is busy. Returns their replies, followed by the script's. */
     private static List<String> play(int port, String script, String... requests) throws IOException {
         return playRequest(port, RespText.words("EVAL \"" + script + "\" 0"), requests);
     }
@@ -48,8 +48,8 @@ class LongScriptsLikeRedisTest {
             runs.send(request);
             CompletableFuture<byte[]> result = CompletableFuture.supplyAsync(runs::read);
             String answer = other.call("PING");
-            while (!answer.startsWith("-BUSY")) { // the script may not have come yet
-                if (result.isDone()) { // or has ended while nobody looked
+            while (!answer.startsWith("-BUSY")) { // the script may not have started yet
+                if (result.isDone()) { // or it finished between two polls
                     assertThat(RespText.show(result.join())).doesNotStartWith("-");
                     runs.send(request);
                     result = CompletableFuture.supplyAsync(runs::read);
@@ -122,7 +122,7 @@ class LongScriptsLikeRedisTest {
         try (EmbeddedRedis ours =
                 EmbeddedRedis.builder().config("busy-reply-threshold", "1").start()) {
             List<String> seen;
-            do { // until it runs long enough for both
+            do { // retry until the script outlasts both commands
                 seen = play(ours.port(), script, "SCRIPT KILL", "FUNCTION KILL");
             } while (seen.get(1).contains("-NOTBUSY") || seen.get(2).contains("-NOTBUSY"));
             assertThat(seen.get(1))
@@ -147,7 +147,7 @@ class LongScriptsLikeRedisTest {
             }
             try (RespClient same = connect(cluster.nodes().get(0).port())) {
                 String answer = same.call("SCRIPT", "KILL");
-                while (answer.startsWith("-NOTBUSY")) { // it has not come yet
+                while (answer.startsWith("-NOTBUSY")) { // the script has not started yet
                     answer = same.call("SCRIPT", "KILL");
                 }
                 assertThat(answer).isEqualTo("+OK\r\n");

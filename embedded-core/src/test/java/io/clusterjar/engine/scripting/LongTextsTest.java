@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.lua.value.LuaError;
 import org.junit.jupiter.api.Test;
 
-/** Scripts and words so long that an int overflows where they are reckoned with; no test has memory for them. */
+/** Tests size calculations near {@code int} overflow directly, because real inputs would need too much memory. */
 class LongTextsTest {
     private static final int LONGEST = Integer.MAX_VALUE - 8;
 

@@ -23,7 +23,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whom an error costs that nobody has foreseen: the script where it is the machine's, the node where it is the node's. */
+/** Checks that an unexpected error in the Lua VM aborts only the script, while one in a command crashes the node. */
 class MachineErrorsTest {
     private static final String NAME = "a".repeat(ScriptCache.HEX_DIGITS);
 
@@ -35,7 +35,7 @@ class MachineErrorsTest {
         return Bytes.text(world.engine().execute(0, Args.of(bytes)));
     }
 
-    /** {@code redis.call}, for a function of Java that is run as a script. */
+    /** Returns {@code redis.call}, for use by a Java function that runs as a script. */
     private LuaFunction redisCall() {
         ScriptMachine machine = new ScriptMachine(world.engine(), new MathLibrary(), scripts.runner()::current, false);
         LuaTable redis = (LuaTable) Objects.requireNonNull(machine.lua.globals().get("redis"));
@@ -100,7 +100,7 @@ class MachineErrorsTest {
         assertThat(call("EVAL", "return 1", "0")).isEqualTo(":1\r\n");
     }
 
-    /** Nobody knows what a command has left behind that ends so: neither its client nor a script may go on. */
+    /** The data may be inconsistent after such an error, so neither the client nor the script may continue. */
     @Test
     void shouldCostTheNodeWhenACommandMeetsIt() {
         IllegalStateException error = new IllegalStateException("as if");

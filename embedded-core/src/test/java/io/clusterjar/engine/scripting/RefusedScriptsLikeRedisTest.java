@@ -10,7 +10,7 @@ import java.net.Socket;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
-/** Scripts on nodes that take no writes, or serve nobody. */
+/** Compares scripts on nodes that reject writes or stale reads. */
 class RefusedScriptsLikeRedisTest {
     private static final String[] SCRIPTS = {
         "EVAL \"return 1\" 0",
@@ -48,7 +48,7 @@ class RefusedScriptsLikeRedisTest {
         "FUNCTION LIST LIBRARYNAME x",
     };
 
-    /** Functions that call what they are given, named by their flags. */
+    /** Functions that run their arguments as a command, named after their flags. */
     private static final String LIBRARY = """
             #!lua name=lib
             local function call(keys, args) return redis.call(unpack(args)) end
@@ -80,7 +80,7 @@ class RefusedScriptsLikeRedisTest {
                 }
                 for (String script : SCRIPTS) {
                     if (script.equals("FUNCTION FLUSH") && order[0].endsWith("replica-read-only no")) {
-                        continue; // it would be done
+                        continue; // it would succeed and remove the library
                     }
                     softly.assertThat(RespText.show(own.call(RespText.words(script))))
                             .as("%s after %s", script, order[0])

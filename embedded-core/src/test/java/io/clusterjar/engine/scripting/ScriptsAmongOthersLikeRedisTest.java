@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What others hear of a script: replicas, those who look on, wait, watch, subscribe or keep copies. */
+/** Compares the effects of scripts on replicas, other clients and statistics with redis-server. */
 @BesideRedis("--enable-debug-command yes")
 class ScriptsAmongOthersLikeRedisTest {
     private final RealRedis redis;
@@ -71,7 +71,7 @@ class ScriptsAmongOthersLikeRedisTest {
         }
     }
 
-    /** The limiter of many a tutorial: it counts moments, which must not be the same for two requests. */
+    /** This common rate limiter uses {@code TIME} as a set member, so two requests must not see the same time. */
     @Test
     void shouldLimitHowManyComeAtOnce() throws IOException {
         assertThat(letIn(ours.port())).isEqualTo(letIn(redis.port()));
@@ -98,7 +98,7 @@ class ScriptsAmongOthersLikeRedisTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                // replicas hear what a script has done, as one unit
+                // effects are replicated as one transaction
                 "r !replica; a eval \"redis.call('set','a',1) redis.call('incr','a') return redis.call('get','a')\" 0; "
                         + "a eval \"return redis.call('set','b',1)\" 0; a eval \"return redis.call('get','b')\" 0; a set c 1",
                 "r !replica; a eval \"redis.call('set','a',1) error('x')\" 0; a set c 1",
@@ -112,24 +112,24 @@ class ScriptsAmongOthersLikeRedisTest {
                 "r !replica; a eval \"return redis.call('publish','c','m')\" 0; a set c 1",
                 "r !replica; a eval \"redis.set_repl(redis.REPL_AOF) redis.call('set','a',1) "
                         + "redis.set_repl(redis.REPL_REPLICA) redis.call('set','b',1)\" 0; a set c 1",
-                // those who look on
+                // monitors
                 "m monitor; a eval \"redis.call('set',KEYS[1],1) redis.pcall('nosuch') return redis.call('get',KEYS[1])\" 1 k; "
                         + "a script load \"return 1\"; a evalsha e0e1f9fabfc9d4800c877a703b823ac0578ff8db 0; "
                         + "a eval \"redis.call('select',3) redis.call('get','x')\" 0; a get x",
                 "m monitor; a multi; a eval \"redis.call('set','a',1)\" 0; a exec",
                 "m monitor; a eval \"x y\" 0; a eval \"return 1\" x; a evalsha abc 0; a eval \"#!x\" 0; a get x",
-                // those who wait
+                // blocked clients
                 "b blpop l 0; a eval \"redis.call('rpush','l',1,2) redis.call('lpop','l') return redis.call('llen','l')\" 0; "
                         + "a lrange l 0 -1",
                 "b blpop l 0; a eval \"redis.call('rpush','l',1) redis.call('del','l')\" 0; a rpush l 3",
-                // those who watch
+                // WATCH
                 "b watch k; a eval \"redis.call('set',KEYS[1],1)\" 1 k; b multi; b get k; b exec",
                 "b watch k; b eval \"redis.call('get',KEYS[1])\" 1 k; b multi; b get k; b exec",
-                // those who subscribe
+                // subscribers
                 "s subscribe c; a eval \"return redis.call('publish','c','m')\" 0",
                 "a config set notify-keyspace-events KEA; s psubscribe __key*; a eval \"redis.call('set','a',1) "
                         + "redis.call('del','a')\" 0; a config set notify-keyspace-events \"\"",
-                // those who keep copies
+                // client tracking
                 "t !resp3; t client tracking on; t eval \"return redis.call('get','k')\" 0; a set k 1; a set k 2",
                 "t !resp3; t client tracking on; t eval_ro \"return redis.call('get',KEYS[1])\" 1 k; a set k 1; a set k 2",
                 "t !resp3; t client tracking on; t eval_ro \"return 1\" 1 k; a set k 1",
@@ -141,17 +141,17 @@ class ScriptsAmongOthersLikeRedisTest {
                 "t !resp3; t client tracking on bcast noloop; t eval \"redis.call('set','a',1)\" 0; t set a 2; "
                         + "t multi; t set a 3; t eval \"redis.call('set','b',1)\" 0; t exec",
                 "t !resp3; t client tracking on noloop; t get a; t eval \"redis.call('set','a',1)\" 0",
-                // who has run a long one himself
+                // pushes to the client that ran a long script
                 "t !resp3; t client tracking on; t get k; t eval \"for i = 1, 1e7 do end redis.call('set','k',1)\" 0; t ping",
                 "t !resp3; t subscribe c; t eval \"for i = 1, 1e7 do end return redis.call('publish','c','m')\" 0; t ping",
-                // what a script says of itself ends with it
+                // setresp and SELECT end with the script
                 "a eval \"redis.setresp(3)\" 0; a eval \"return type(redis.call('get','nokey'))\" 0; a select 2; "
                         + "a eval \"redis.call('set','a',1)\" 0; a get a; a select 0; a get a",
-                // who may less than his script is allowed
+                // ACL denials in read-only scripts
                 "a acl setuser u on nopass ~* &* +@all -set; b auth u x; b eval_ro \"return redis.call('set','k',1)\" 0; "
                         + "b eval \"#!lua flags=no-writes\\nreturn redis.call('set','k',1)\" 0; "
                         + "b eval_ro \"return redis.call('append','k',1)\" 0; a acl deluser u",
-                // what has no order has one for scripts
+                // SORT orders sets deterministically in scripts
                 "a sadd s zz yy xx; a eval \"return redis.call('sort','s','by','nosort')\" 0; "
                         + "a eval \"return redis.call('sort','s','by','nosort','desc','limit',1,2)\" 0; "
                         + "a eval_ro \"return redis.call('sort_ro','s','by','nosort','get','#')\" 0",

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
-/** What scripts return, and what is wrong with them: the bytes of a real server. */
+/** Compares script results and errors with redis-server, byte for byte. */
 @BesideRedis
 class ScriptsLikeRedisTest {
     private final RealRedis redis;
@@ -37,7 +37,6 @@ class ScriptsLikeRedisTest {
         compare(redis, requests);
     }
 
-    /** Sends the same requests to both. */
     private void compare(RealRedis redis, List<byte[][]> requests) throws IOException {
         SoftAssertions softly = new SoftAssertions();
         try (RespClient real = connect(redis.port());
@@ -258,7 +257,7 @@ class ScriptsLikeRedisTest {
         }
     }
 
-    /** What comes until an answer to a second request: a client would have to be as deep as the reply. */
+    /** Reads raw bytes up to a trailing {@code PONG}, because the reply is too deeply nested to parse. */
     private static String untilPong(int port, String script) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write(Bytes.latin1("EVAL \"" + script + "\" 0\r\nPING\r\n"));
@@ -270,7 +269,7 @@ class ScriptsLikeRedisTest {
         }
     }
 
-    // ---- what is wrong
+    // ---- errors
 
     @Test
     void shouldSayWhatIsWrong() throws IOException {
@@ -461,7 +460,7 @@ class ScriptsLikeRedisTest {
                         + "r[#r + 1] = k .. '.' .. n .. ':' .. type(v) end end end table.sort(r) return r");
     }
 
-    /** By these a script could act as another user who runs scripts: 7.2.11 took them away, and a newer server has too. */
+    /** These features let a script act as another user. Redis 7.2.11 and the 8.0 server used here lack them. */
     @Test
     void shouldGiveScriptsNoWayIntoOthers() throws IOException {
         try (RealRedis newer = RealRedis.start(RealServer.REDIS_8_0)) {
@@ -472,11 +471,11 @@ class ScriptsLikeRedisTest {
                     "return newproxy",
                     "return setfenv",
                     "return getfenv",
-                    "error({err = 'MY boom\\r\\n'})"); // 7.2.8 sends a line end within its reply
+                    "error({err = 'MY boom\\r\\n'})"); // Redis 7.2.8 leaves the CRLF in its reply
         }
     }
 
-    // ---- the commands
+    // ---- commands
 
     @Test
     void shouldRefuseAndKeepScriptsAsRedisDoes() throws IOException {

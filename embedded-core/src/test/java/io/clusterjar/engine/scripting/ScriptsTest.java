@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Scripts where no real server can be asked: from within the JVM, and in clusters of ours. */
+/** Tests scripts in in-process calls and embedded clusters. */
 class ScriptsTest {
     private static final String RELEASE =
             "if redis.call('get',KEYS[1])==ARGV[1] then return redis.call('del',KEYS[1]) else return 0 end";
@@ -65,7 +65,7 @@ class ScriptsTest {
         }
     }
 
-    /** Scripts make names of the time. */
+    /** Scripts derive unique names from {@code TIME}. */
     @Test
     void shouldSeeAMomentOfItsOwnWhereTimeStands() {
         String script = "local t = redis.call('TIME') return t[1] .. '.' .. ('%06d'):format(t[2])";

@@ -1,4 +1,4 @@
-/** Scripts beside those of real servers. */
+/** Tests of scripts and functions, mostly in comparison with redis-server. */
 @NullMarked
 package io.clusterjar.engine.scripting;
 
