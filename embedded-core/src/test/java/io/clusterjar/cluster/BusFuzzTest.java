@@ -13,12 +13,12 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever comes in by the bus, a node neither throws nor forgets how to read its own nodes.conf: packets that a cluster
- * has sent are damaged in every way and sent to it once more. {@code -Dclusterjar.test.bus.packets=N} sends more.
+ * Replays corrupted copies of recorded cluster bus packets. The node must not throw, and its {@code nodes.conf} must
+ * stay parsable. {@code -Dclusterjar.test.bus.packets=N} sets the number of packets.
  */
 class BusFuzzTest {
     private static final int PACKETS = Integer.getInteger("clusterjar.test.bus.packets", 30_000);
-    /** Where the fields of a header begin, which a damaged one keeps less often than chance would let it. */
+    /** Offsets of header fields. Corruption is biased towards them. */
     private static final int[] FIELDS = {4, 8, 10, 12, 14, 16, 24, 32, 40, 80, 2128, 2168, 2214, 2246, 2248, 2250, 2253
     };
 
@@ -54,7 +54,7 @@ class BusFuzzTest {
         if (random.nextInt(4) == 0) {
             bytes = Arrays.copyOf(bytes, BusCodec.HEADER_BYTES + random.nextInt(bytes.length));
         }
-        if (random.nextInt(8) != 0) { // most have a length that lets them in
+        if (random.nextInt(8) != 0) { // most packets get a valid signature and length
             bytes[0] = 'R';
             bytes[1] = 'C';
             bytes[2] = 'm';

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Brains of many nodes over a bus in memory, in virtual time. */
+/** Cluster state machines connected by an in-memory bus, in virtual time. */
 final class BusWorld {
     static final long LATENCY_MS = 1;
 
@@ -23,7 +23,7 @@ final class BusWorld {
     final List<Member> members = new ArrayList<>();
     long nodeTimeoutMs = 2000;
     int validityFactor = 10;
-    /** Sees every packet that is sent. */
+    /** Receives every packet that is sent. */
     Consumer<byte[]> tap = packet -> {};
 
     private final PriorityQueue<Event> events =
@@ -62,7 +62,7 @@ final class BusWorld {
         return member;
     }
 
-    /** A cluster as redis-cli makes it: masters first, then their replicas in turn. */
+    /** Forms a cluster as {@code redis-cli} does: masters first, then replicas assigned round-robin. */
     void cluster(int masters, int replicasEach) {
         int count = masters * (replicasEach + 1);
         for (int i = 0; i < count; i++) {
@@ -133,7 +133,7 @@ final class BusWorld {
         }
     }
 
-    /** One node of the world: a brain, and fields for what is around it. */
+    /** A state machine with fake ports and settings. */
     final class Member implements ClusterPorts, ClusterSettings, ClusterTrace {
         final int number;
         String ip;
@@ -158,7 +158,7 @@ final class BusWorld {
         boolean starved;
         boolean loading;
         int generation;
-        /** Members that packets neither reach nor come from. */
+        /** Nodes that are partitioned from this one, in both directions. */
         final List<Member> cut = new ArrayList<>();
 
         Member(int number) {
@@ -237,7 +237,6 @@ final class BusWorld {
             cut.clear();
         }
 
-        // ports
 
         @Override
         public Link connect(KnownNode node, String ip, int busPort, long nowMs) {
@@ -347,7 +346,6 @@ final class BusWorld {
             pausedUntilMs = 0;
         }
 
-        // settings
 
         @Override
         public long nodeTimeoutMs() {
@@ -414,7 +412,6 @@ final class BusWorld {
             return 10_000;
         }
 
-        // trace
 
         @Override
         public void onElectionScheduled(long delayMs, int rank, long offset) {

@@ -168,7 +168,7 @@ class ClusterAgentTest {
         assertThat(reader.call("GET foo")).isEqualTo("$3\r\nbaz\r\n");
     }
 
-    /** A snapshot has come and waits for a script to end: clients are not to be sent there. */
+    /** The replica has received a snapshot but cannot load it until a script ends. Clients must not be routed to it. */
     @Test
     void shouldNameNoReplicaWithoutDataWhenItBeginsAnewWithItsMaster() {
         world = SteppedNodes.cluster(1, 1);
@@ -232,7 +232,7 @@ class ClusterAgentTest {
         assertThat(node(2).call("GET foo")).isEqualTo("-CLUSTERDOWN Hash slot not served\r\n");
     }
 
-    /** As Redis 7.2; later ones end them with the first order. */
+    /** Matches Redis 7.2. Later versions unsubscribe the client on {@code CLUSTER REPLICATE}. */
     @Test
     void shouldKeepShardChannelsUntilTheirSlotMovesWhenAReplicaFollowsAnother() {
         world = SteppedNodes.cluster(3, 1);

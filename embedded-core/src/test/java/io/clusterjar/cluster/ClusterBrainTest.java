@@ -62,7 +62,7 @@ class ClusterBrainTest {
         member(0).crash();
 
         assertThat(world.runUntil(10_000, () -> member(3).self().isMaster())).isTrue();
-        // pinged again and silent for the node timeout, gossip to the majority, then 500 to 1000 ms of delay
+        // next ping, node timeout, gossip to a majority, then an election delay of 500 to 1000 ms
         assertThat(world.nowMs - crashed).isBetween(2500L, 6000L);
         assertThat(member(3).self().slots().count()).isEqualTo(5461);
         assertThat(member(3).self().configEpoch()).isEqualTo(7);
@@ -119,7 +119,7 @@ class ClusterBrainTest {
         assertThat(member(3).lookup(member(0)).isReplica()).isTrue();
     }
 
-    /** Their files tell of pings that were on their way when they ended. */
+    /** Each {@code nodes.conf} records a ping that was pending at the time of the crash. */
     @Test
     void shouldSuspectNobodyWhenAllBeginAgainTogether() {
         world.cluster(3, 0);
@@ -403,6 +403,6 @@ class ClusterBrainTest {
         assertThat(world.runUntil(10_000, () -> member(1).story.contains("voted 7")))
                 .isTrue();
         assertThat(new String(member(1).disk)).endsWith("lastVoteEpoch 7\n");
-        assertThat(member(3).self().isReplica()).isTrue(); // the vote is still on its way
+        assertThat(member(3).self().isReplica()).isTrue(); // the vote is still in flight
     }
 }

@@ -9,7 +9,6 @@ import io.clusterjar.testing.RespText;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** The same orders to a lone node of ours and to a lone real one: the same answers. */
 class ClusterCommandsLikeRedisTest {
     private static final String NOBODY = "0".repeat(40);
 
@@ -216,12 +215,12 @@ class ClusterCommandsLikeRedisTest {
         return reply.contains("\n") ? reply.split("\r\n")[1] : reply;
     }
 
-    /** Ids, ports and link states say nothing here. */
+    /** Masks node IDs, ports and the number of known nodes. */
     private static String same(String shown, String id, String idBefore, String port) {
         return shown.replace(id, "<id>")
                         .replace(idBefore, "<id>")
                         .replace(":" + port, ":7000")
-                        .replace("Invalid TCP ", "Invalid ") // 7.0 words it so, 7.2 does not
+                        .replace("Invalid TCP ", "Invalid ") // Redis 7.0 has the word TCP here, 7.2 does not
                         .replaceAll("cluster_known_nodes:\\d+", "cluster_known_nodes")
                 + "\n";
     }

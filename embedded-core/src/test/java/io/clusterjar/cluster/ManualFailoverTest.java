@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.cluster.BusWorld.Member;
 import org.junit.jupiter.api.Test;
 
-/** An operator has a replica take its master's place. */
 class ManualFailoverTest {
     private final BusWorld world = new BusWorld();
 

@@ -6,7 +6,7 @@ import io.clusterjar.gossip.Link;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A link of the bus in memory: packets come a moment later, unless the way is cut. */
+/** An in-memory bus link that delivers packets after a fixed latency, unless its nodes are partitioned. */
 final class MemoryLink extends Link {
     private final BusWorld world;
     private final BusWorld.Member owner;
@@ -14,7 +14,7 @@ final class MemoryLink extends Link {
     @Nullable
     MemoryLink pair;
 
-    /** How long the array was that the last packet lay in. */
+    /** Size of the buffer that held the last sent packet. */
     int bufferBytes;
 
     MemoryLink(BusWorld world, BusWorld.Member owner, @Nullable KnownNode node, long createdMs) {

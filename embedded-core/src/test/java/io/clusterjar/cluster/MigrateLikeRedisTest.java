@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node of ours and a real one send keys to the same third: what each says, and where the keys are then. */
 @BesideRedis
 class MigrateLikeRedisTest {
     private final RespClient ours;
@@ -38,7 +37,7 @@ class MigrateLikeRedisTest {
         target.close();
     }
 
-    /** What a source says, the keys that it still has, and those that the target has. */
+    /** Returns the reply, the keys that remain on the source, and the keys on the target. */
     private List<Object> migrate(RespClient source, String key, String... more) {
         source.call("FLUSHALL");
         source.call("MSET", "a", "1", "b", "2", "c", "3", "d", "4");
@@ -62,7 +61,7 @@ class MigrateLikeRedisTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "KEYS a b c", // the target has b already
+                "KEYS a b c", // the target already has b
                 "REPLACE KEYS a b c",
                 "COPY KEYS a b c",
                 "KEYS a none c",
@@ -73,7 +72,7 @@ class MigrateLikeRedisTest {
     void shouldKeepWhatTheTargetHasNotTaken(String options) {
         String[] words = options.split(" ");
         assertThat(migrate(ours, "", words)).isEqualTo(migrate(theirs, "", words));
-        assertThat(migrate(ours, "", words)).isEqualTo(migrate(theirs, "", words)); // by the connection that was kept
+        assertThat(migrate(ours, "", words)).isEqualTo(migrate(theirs, "", words)); // reuses the cached connection
     }
 
     @Test

@@ -13,7 +13,10 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random crashes, restarts and partitions; whatever happens, nobody votes twice, and after healing all agree. */
+/**
+ * Injects random crashes, restarts and partitions. No node may vote twice in an epoch, and the cluster must converge
+ * after healing.
+ */
 class RandomFaultsTest {
     private static final int STEPS = 30;
 

@@ -25,8 +25,7 @@ import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadGroupParams;
 import redis.clients.jedis.resps.StreamEntry;
 
-/** Jedis and Lettuce read streams in groups: what was delivered and not acknowledged outlives its master. */
-@SuppressWarnings("deprecation") // the class that most applications still use
+@SuppressWarnings("deprecation") // most applications still use JedisCluster
 class RealClientsStreamsTest {
     private static final Map<String, StreamEntryID> NEW = Map.of("orders", StreamEntryID.UNRECEIVED_ENTRY);
 
@@ -71,7 +70,7 @@ class RealClientsStreamsTest {
     }
 
     @Test
-    @SuppressWarnings("unchecked") // Lettuce takes generic types as many as come
+    @SuppressWarnings("unchecked") // Lettuce has generic varargs
     void shouldLetLettuceClaimWhatOthersLeft() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).start()) {
             RedisClusterClient client = RedisClusterClient.create(RedisURI.create(

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 
-/** Jedis and Lettuce find their way through a cluster of ours, and through a failover. */
-@SuppressWarnings("deprecation") // the class that most applications still use
+@SuppressWarnings("deprecation") // most applications still use JedisCluster
 class RealClientsTest {
     @Test
     void shouldLeadJedisToTheNewMasterWhenTheOldOneCrashed() {

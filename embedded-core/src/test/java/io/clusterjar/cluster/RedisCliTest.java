@@ -20,13 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code redis-cli --cluster} makes, checks and changes a cluster of ours, as it does with real nodes. */
 class RedisCliTest {
     private Launcher nodes;
 
     @BeforeEach
     void start() {
-        RedisCli.binary(); // or there is nothing to ask with
+        RedisCli.binary(); // requires redis-cli before any node starts
         ServerConfig config = new ServerConfig();
         config.set("cluster-enabled", "yes");
         config.set("cluster-node-timeout", "5000");
@@ -81,7 +80,7 @@ class RedisCliTest {
                 .contains("[OK] All 16384 slots covered.")
                 .endsWith("exit 0");
 
-        nodes.world().time().advance(Duration.ofSeconds(3)); // masters serve two seconds after their start
+        nodes.world().time().advance(Duration.ofSeconds(3)); // masters accept writes two seconds after start-up
         for (int i = 0; i < 20; i++) {
             assertThat(client("set", "{k" + i % 7 + "}" + i, "v" + i)).contains("OK");
         }
@@ -103,7 +102,7 @@ class RedisCliTest {
                 .contains("[OK] 20 keys in 3 masters")
                 .endsWith("exit 0");
         assertThat(cli("--cluster", "add-node", address(6).toString(), first)).endsWith("exit 0");
-        nodes.world().time().advance(Duration.ofSeconds(3)); // until all know the new node
+        nodes.world().time().advance(Duration.ofSeconds(3)); // until all nodes know the new one
         assertThat(cli("--cluster", "del-node", first, id(6))).endsWith("exit 0");
         assertThat(cli("--cluster", "check", first))
                 .contains("[OK] 20 keys in 3 masters")

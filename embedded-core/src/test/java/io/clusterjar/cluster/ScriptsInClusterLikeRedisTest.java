@@ -9,8 +9,8 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
 /**
- * Which keys scripts may use on a node that owns a part of the slots: b and c, but not a. Since 7.4 some errors have
- * other words.
+ * Tests key access from scripts on a node that owns the slots of keys b and c, but not of a. Some error messages differ
+ * from Redis 7.4 on.
  */
 class ScriptsInClusterLikeRedisTest {
     private static final String UP = "WAIT-UNTIL-UP";

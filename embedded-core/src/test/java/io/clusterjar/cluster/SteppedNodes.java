@@ -27,9 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/**
- * Nodes in virtual time, each at port 7000 of a machine of its own, and clients that show what they get byte by byte.
- */
+/** Cluster nodes in virtual time, each on port 7000 of its own host, with clients that return raw RESP. */
 final class SteppedNodes implements AutoCloseable {
     private static final long PATIENCE_MS = 200;
 
@@ -60,18 +58,18 @@ final class SteppedNodes implements AutoCloseable {
         launcher.members().forEach(member -> nodes.add(new Node(member)));
     }
 
-    /** A cluster as the builder makes it. */
+    /** Starts a converged cluster, as the builder does. */
     static SteppedNodes cluster(int masters, int replicasEach, String... settings) {
         ClusterShape shape = new ClusterShape(masters, replicasEach);
         return new SteppedNodes(shape.nodes(), shape, settings);
     }
 
-    /** Nodes that do not know each other. */
+    /** Starts nodes that have not met. */
     static SteppedNodes strangers(int count) {
         return new SteppedNodes(count, members -> {});
     }
 
-    /** A node that has a key before it takes part in anything. */
+    /** Starts a node that already holds a key. */
     static SteppedNodes withKey(String key) {
         Args set = Args.of(RespText.words("SET " + key + " 1"));
         return new SteppedNodes(1, members -> members.get(0).node().carryOut(set));
@@ -90,7 +88,7 @@ final class SteppedNodes implements AutoCloseable {
         launcher.close();
     }
 
-    /** A place, and whoever lives there. */
+    /** A handle to a node that stays valid across restarts. */
     final class Node {
         private final Member member;
 
@@ -139,7 +137,7 @@ final class SteppedNodes implements AutoCloseable {
         }
     }
 
-    /** A client that sends a line and waits in virtual time for what comes back. */
+    /** A client that sends a command line and waits for the reply in virtual time. */
     final class Client implements StreamHandler {
         private final ByteArrayOutputStream received = new ByteArrayOutputStream();
         private final Stream stream;

@@ -70,7 +70,7 @@ class CandidateTest {
         candidate.advance(START_MS + 700);
         assertThat(cluster.done).endsWith("promote 6");
 
-        candidate.advance(START_MS + 800); // the electorate still calls it a replica of a failed master
+        candidate.advance(START_MS + 800); // the fake still reports a replica of a failed master
         candidate.onVote("c", 6);
         candidate.advance(START_MS + 900);
 

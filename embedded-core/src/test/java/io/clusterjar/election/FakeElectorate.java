@@ -3,7 +3,7 @@ package io.clusterjar.election;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A cluster as an election sees it, made of fields. */
+/** Fake cluster state for election tests, configured through its fields. */
 final class FakeElectorate implements ElectionFacts, ElectionActions {
     boolean master;
     boolean ownsSlots;
@@ -20,7 +20,7 @@ final class FakeElectorate implements ElectionFacts, ElectionActions {
     long nodeTimeoutMs = 2000;
     int validityFactor = 10;
     boolean noFailover;
-    /** What was done, in order. */
+    /** The recorded actions, in order. */
     final List<String> done = new ArrayList<>();
 
     @Override

@@ -61,7 +61,7 @@ class AttentionTest {
         assertThat(lookedAt(START_MS)).containsExactly(myself, linked, other);
     }
 
-    /** Whom a round at this time looks at. */
+    /** Returns the nodes that a cron round checks at this time. */
     private List<KnownNode> lookedAt(long nowMs) {
         return lookedAt(nowMs, TIMEOUT_MS);
     }

@@ -68,7 +68,7 @@ class BusCodecLikeRedisTest {
         }
     }
 
-    /** Redis takes our MEET, answers, and believes what our packets say of us. */
+    /** Verifies that Redis accepts a MEET from the codec and applies the slots, epoch and hostname of later packets. */
     private void meetAndTalk(RespClient client, int bus, String redisId) throws IOException {
         try (Socket link = new Socket(InetAddress.getLoopbackAddress(), bus);
                 ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
@@ -84,7 +84,7 @@ class BusCodecLikeRedisTest {
             assertThat(pong.sender).isEqualTo(redisId);
             assertThat(BusCodec.encode(pong)).isEqualTo(bytes);
 
-            try (Socket back = door.accept()) { // its own link to us: a ping that we answer
+            try (Socket back = door.accept()) { // Redis' outbound link, which starts with a PING
                 back.setSoTimeout(60_000);
                 byte[] ping = readPacket(new DataInputStream(back.getInputStream()));
                 assertThat(BusCodec.typeOf(ping, 0)).isEqualTo(BusType.PING.ordinal());
@@ -99,7 +99,7 @@ class BusCodecLikeRedisTest {
                 ours.currentEpoch = 9;
                 ours.hostname = "here.example";
                 link.getOutputStream().write(BusCodec.encode(ours));
-                readPacket(in); // the pong says that our ping was processed
+                readPacket(in); // the PONG confirms that the PING was processed
                 assertThat(text(call(client, "CLUSTER NODES")))
                         .contains(ID + " 127.0.0.1:7000@" + door.getLocalPort() + ",here.example master - ")
                         .contains(" 9 connected 200-300\n");

@@ -18,7 +18,6 @@ class IdIndexTest {
         return new KnownNode(id, "", NodeFlag.MASTER, 0, attention);
     }
 
-    /** An id that begins like all others of the same {@code head}. */
     private static String id(String head, int number) {
         return String.format("%s%032d", head, number);
     }

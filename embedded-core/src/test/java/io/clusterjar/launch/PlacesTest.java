@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Places have parameters and addresses of their own, and others than Redis nodes can live there. */
+/** Each node definition has its own configuration and address, and may describe a server other than Redis. */
 class PlacesTest {
     private static ServerConfig standalone(int hz) {
         ServerConfig config = new ServerConfig();
@@ -105,7 +105,6 @@ class PlacesTest {
         }
     }
 
-    /** Sends back what it gets. */
     private static final class Echo implements Resident, StreamHandler {
         private final Net.Listener door;
 

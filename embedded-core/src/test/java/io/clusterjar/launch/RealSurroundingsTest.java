@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RealSurroundingsTest {
     private final RealSurroundings machine = new RealSurroundings(true);
 
-    /** Else a sentinel takes one server for several. */
+    /** Otherwise a sentinel would treat one server as several. */
     @ParameterizedTest
     @CsvSource({"127.0.0.1, 127.0.0.1", "0:0:0:0:0:0:0:1, ::1", "FD00::0:5, fd00::5", "fe80::1%eth0, fe80::1%eth0"})
     void shouldKnowAnAddressByOneText(String host, String text) {

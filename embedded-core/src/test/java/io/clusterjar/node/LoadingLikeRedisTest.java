@@ -31,10 +31,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients hear of a node that starts with much to load, and of a Redis with the same files. */
+/** Compares the replies of an embedded node and {@code redis-server} while they load the same files. */
 @Tag("once")
 class LoadingLikeRedisTest {
-    /** The real server takes 10 ms for each, and has to be asked everything before it has them all. */
+    /** At 10 ms per key, {@code redis-server} is still loading after the last request. */
     private static final int KEYS = 1000;
 
     private static final List<String> REQUESTS = List.of(
@@ -110,7 +110,7 @@ class LoadingLikeRedisTest {
         return directory.resolve("node-1");
     }
 
-    /** A node of the files in {@code home}, whose clock jumps: it loads 16 KB at a time. */
+    /** Creates a node from the files in {@code home}. Its clock jumps, so it loads 16 KB per call. */
     private RedisNode node(Path home, String... settings) throws IOException {
         disk = new MemoryDisk("/data");
         try (Stream<Path> files = Files.walk(home)) {
@@ -154,7 +154,7 @@ class LoadingLikeRedisTest {
         return node;
     }
 
-    /** A second passes whenever it is looked at. */
+    /** A clock whose monotonic time advances by one second on every read. */
     private static final class Jumping implements Clock {
         private final Clock clock;
         private long ns;
@@ -220,7 +220,7 @@ class LoadingLikeRedisTest {
                     soft.assertThat(answers.get(asked)).as(asked).isEqualTo(answer)));
             String before = client.call("INFO", "persistence");
             world.atSafepoint(() -> loaded[0] = node.load());
-            assertThat(client.call("INFO", "persistence")).isNotEqualTo(before); // it has loaded more
+            assertThat(client.call("INFO", "persistence")).isNotEqualTo(before); // loading has progressed
 
             world.atSafepoint(node::start);
 
@@ -263,7 +263,7 @@ class LoadingLikeRedisTest {
         RedisNode node = node(home, "save", "3600 1");
         world.atSafepoint(node::load);
         try (RespClient client = connect(node.address().host(), node.address().port())) {
-            world.atSafepoint(node::prepareToEnd); // as by SIGTERM
+            world.atSafepoint(node::prepareToEnd); // as on SIGTERM
             assertThatThrownBy(() -> client.call("SHUTDOWN", "SAVE")).hasMessageContaining("closed");
         }
         assertThat(disk.read("dump.rdb")).isEqualTo(Files.readAllBytes(home.resolve("dump.rdb")));

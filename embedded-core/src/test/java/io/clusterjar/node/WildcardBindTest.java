@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The addresses that a node listens on for the wildcards of {@code bind}. No socket is opened. */
+/** Tests how wildcards in {@code bind} map to listening addresses. No socket is opened. */
 class WildcardBindTest {
     @ParameterizedTest
     @CsvSource({

@@ -23,12 +23,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A world with real ports in which a proxy lives alone, and servers that answer everything with their own name. */
+/** A real-time runtime that hosts a proxy, and stub servers that reply with their own name. */
 public final class ProxyWorld implements AutoCloseable {
     private final LiveWorld world = new LiveWorld("proxies", 1);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    /** Lets somebody live here. */
+    /** Starts a server instance on a new host. */
     public <T extends Resident> T host(String name, Function<NodePorts, T> maker) {
         NodeHost host = world.host(name);
         List<T> made = new ArrayList<>();
@@ -46,7 +46,7 @@ public final class ProxyWorld implements AutoCloseable {
                 host.clock(), host.timers(), host.random(), host.net(), new MemoryDisk("proxy"), host.memory());
     }
 
-    /** Starts a server that answers each request with {@code name}. */
+    /** Starts a server that replies to every request with {@code name}. */
     public Address tell(String name) {
         NodeHost host = world.host(name);
         List<Address> made = new ArrayList<>();
@@ -81,7 +81,7 @@ public final class ProxyWorld implements AutoCloseable {
         public void onClose(Stream stream, CloseCause cause) {}
     }
 
-    /** Connects to somewhere on the loopback. */
+    /** Connects to the port of {@code to} on the loopback interface. */
     public static RespClient connect(Address to) {
         try {
             return new RespClient(new Socket(InetAddress.getLoopbackAddress(), to.port()));

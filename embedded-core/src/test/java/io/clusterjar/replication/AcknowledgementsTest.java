@@ -8,7 +8,7 @@ import io.clusterjar.replication.ReplicationWorld.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who waits in {@code WAIT}, for what, and what ends that. */
+/** Tests when {@code WAIT} blocks and when it returns. */
 class AcknowledgementsTest {
     private final ReplicationWorld world = new ReplicationWorld();
 
@@ -33,7 +33,7 @@ class AcknowledgementsTest {
         assertThat(client.call("WAITAOF 1 0 0")).startsWith("-ERR WAITAOF cannot be used when numlocal is set");
     }
 
-    /** What the cycle deletes is no write of whoever comes next. */
+    /** A deletion by active expiry does not count as a write of the next client. */
     @Test
     void shouldWaitForNoDeletionsButItsOwn() {
         Node master = world.node("master");
@@ -48,11 +48,11 @@ class AcknowledgementsTest {
         master.call("DEBUG SET-ACTIVE-EXPIRE 0");
         master.call("SET short 1 PX 300");
         world.pass(1000);
-        reader.call("GET short"); // this deletes it
+        reader.call("GET short"); // lazy expiry deletes the key
         assertThat(reader.call("WAIT 1 500")).isEmpty();
     }
 
-    /** What has arrived elsewhere is deleted here, and that is a write of whoever has moved it. */
+    /** The deletion of a migrated key counts as a write of the client that sent {@code MIGRATE}. */
     @Test
     void shouldWaitForTheDeletionOfWhatWasMoved() {
         Node master = world.node("master");
@@ -90,7 +90,7 @@ class AcknowledgementsTest {
         gone.close();
 
         world.node("replica").follow(master);
-        assertThat(client.text()).isEmpty(); // one replica is not two, whatever was waited for before
+        assertThat(client.text()).isEmpty(); // the current WAIT needs two replicas; the earlier ones no longer apply
         master.call("CLIENT UNBLOCK " + id);
         assertThat(client.text()).isEqualTo(":1\r\n");
     }
@@ -112,7 +112,7 @@ class AcknowledgementsTest {
         assertThat(master.call("WAIT 0 0")).startsWith("-ERR WAIT cannot be used with replica instances.");
     }
 
-    /** A manual failover waits until a replica has exactly what the master had when the pause began. */
+    /** A manual failover waits until a replica has exactly the offset that the master had when the pause began. */
     @Test
     void shouldAskForAcknowledgementsOnlyAfterAPause() {
         Node master = world.node("master");
@@ -128,7 +128,7 @@ class AcknowledgementsTest {
 
         world.pass(600);
         assertThat(raw.text()).contains("GETACK");
-        master.call("FAILOVER"); // it wants to know at once how far the replicas are
+        master.call("FAILOVER"); // requests the replica offsets immediately
         assertThat(raw.text()).contains("GETACK");
     }
 }

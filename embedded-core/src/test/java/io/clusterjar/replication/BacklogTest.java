@@ -83,7 +83,7 @@ class BacklogTest {
         for (int at = 0; at < 10_000; at += 100) {
             backlog.append(stream, at, 100);
         }
-        backlog.append(stream, 10_000, 10_000); // more than there is room for at once
+        backlog.append(stream, 10_000, 10_000); // exceeds the capacity in one write
 
         assertThat(backlog.endOffset()).isEqualTo(20_001);
         assertThat(backlog.historyBytes()).isEqualTo(4096);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a master says while its replica has something in the way: a script, or a pause of clients. */
+/** Tests a replica that cannot apply the replication stream because a script is running or clients are paused. */
 class HeldStreamTest {
     private final ReplicationWorld world = new ReplicationWorld();
     private final Node master = world.node("master");
@@ -74,7 +74,7 @@ class HeldStreamTest {
         assertThat(replica.offset()).isEqualTo(master.offset());
     }
 
-    /** A fail-over that is ordered while nobody writes must find that the replica has everything. */
+    /** A failover without concurrent writes must find the replica caught up. */
     @Test
     void shouldKeepUpWithAMasterThatWritesNothingWhileItsClientsArePaused() {
         replica.call("CLIENT PAUSE 60000 WRITE");
@@ -90,7 +90,7 @@ class HeldStreamTest {
     void shouldTakeLongerValuesThanItsOwnClientsMaySend() {
         replica.call("CONFIG SET proto-max-bulk-len 1mb");
         master.call("SET long " + "x".repeat(1_500_000));
-        replica.call("CONFIG SET timeout 0"); // parameters are looked at again
+        replica.call("CONFIG SET timeout 0"); // reapplies the configuration
         master.call("SET longer " + "x".repeat(1_600_000));
         world.pass(1000);
         assertThat(replica.call("STRLEN long")).isEqualTo(":1500000\r\n");

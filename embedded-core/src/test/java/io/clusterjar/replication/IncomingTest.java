@@ -21,7 +21,7 @@ class IncomingTest {
     @RepeatedTest(30)
     void shouldEndAtItsMarkHoweverItIsCut(RepetitionInfo repetition) {
         SplittableRandom random = new SplittableRandom(repetition.getCurrentRepetition());
-        byte[] rdb = new byte[random.nextInt(random.nextBoolean() ? 100 : 3_000_000)]; // long ones go to the disk
+        byte[] rdb = new byte[random.nextInt(random.nextBoolean() ? 100 : 3_000_000)]; // large payloads spill to disk
         random.nextBytes(rdb);
         byte[] sent = Arrays.copyOf(rdb, rdb.length + MARK.length());
         System.arraycopy(MARK.getBytes(StandardCharsets.US_ASCII), 0, sent, rdb.length, MARK.length());

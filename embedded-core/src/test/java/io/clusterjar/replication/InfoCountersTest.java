@@ -6,7 +6,6 @@ import io.clusterjar.replication.ReplicationWorld.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Fields of {@code INFO} that monitoring relies on follow what the node does. */
 class InfoCountersTest {
     private final ReplicationWorld world = new ReplicationWorld();
     private final Node master = world.node("master", "enable-debug-command=yes");

@@ -24,17 +24,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A snapshot that is longer than any array, from its making to its reading. Its keys share one value, and so does the
- * file.
+ * Writes, transfers and reads a snapshot that exceeds the maximum array size. To save memory, all keys and the fake
+ * file share one value array.
  */
 @Tag("once")
 @Tag("slow")
 class LargeSnapshotTest {
     private static final int VALUE_BYTES = 1 << 26;
     private static final int KEYS = 33;
-    private static final long MIN_LENGTH_BYTES = (long) VALUE_BYTES * KEYS; // 2^31 and some more
+    private static final long MIN_LENGTH_BYTES = (long) VALUE_BYTES * KEYS; // just over 2^31
 
-    /** A file that keeps long pieces where they are, and may be told to keep nothing. */
+    /** A single-file disk that stores large writes by reference, or only counts bytes. */
     private static final class OneFile implements Disk {
         private final boolean keeps;
         private final List<byte[]> pieces = new ArrayList<>();
@@ -169,7 +169,6 @@ class LargeSnapshotTest {
         assertThat(incoming.receivedBytes()).isEqualTo(incoming.lengthBytes()).isEqualTo(kept.lengthBytes);
     }
 
-    /** A link on which nothing has to wait. */
     private static final class Straight extends DirectStream {
         private final Incoming to;
 

@@ -10,7 +10,7 @@ import io.clusterjar.replication.ReplicationWorld.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A master that gives its role away, or ends, while its replica cannot be reached or is not ready. */
+/** Tests {@code FAILOVER} and {@code SHUTDOWN} while the replica is unreachable or still synchronising. */
 class LeavingMasterTest {
     private final ReplicationWorld world = new ReplicationWorld();
     private final Node master = world.node("master", "rdb-key-save-delay=5000");

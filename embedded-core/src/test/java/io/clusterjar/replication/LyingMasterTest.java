@@ -23,10 +23,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * A master whose words and snapshots are damaged in some way each time: the replica drops the link, asks again a second
- * later, and is whole when it meets an honest one.
+ * Connects a replica to a master that corrupts its replies and snapshots. The replica must drop the link, retry after a
+ * second, and later synchronise correctly with a healthy master.
  *
- * <p>{@code -Dclusterjar.test.inputs=10000000} lets it be lied to once for each thousand of these.
+ * <p>{@code -Dclusterjar.test.inputs=N} runs N / 1000 connections, but at least 300.
  */
 class LyingMasterTest {
     private static final long LIES = Math.max(300, Long.getLong("clusterjar.test.inputs", 0) / 1000);
@@ -45,7 +45,7 @@ class LyingMasterTest {
         return bytes.toByteArray();
     }
 
-    /** Answers each batch of requests, and says one thing wrong. */
+    /** Replies to each batch of requests, with random corruption. */
     private final class Liar implements StreamHandler {
         private final byte[] snapshot = snapshot();
         private final Stream stream;
@@ -74,7 +74,7 @@ class LyingMasterTest {
             say("*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\nb\r\n*1\r\n$4\r\nPING\r\n", 2);
         }
 
-        /** Says {@code text}, damaged once in so many times. */
+        /** Sends {@code text}, corrupted with a probability of 1 / {@code times}. */
         private void say(String text, int times) {
             byte[] bytes = Bytes.latin1(text);
             byte[] said = random.nextInt(times) == 0 ? damage.of(bytes) : bytes;
@@ -99,7 +99,8 @@ class LyingMasterTest {
                 replica.call("REPLICAOF 127.0.0.1 " + liar.port());
                 for (int i = 0; i < LIES_OF_ONE; i++) {
                     world.pass(1000);
-                    if (replica.info("master_link_status").equals("up")) { // it was believed, and may be right
+                    // the replica accepted the data; force a reconnect
+                    if (replica.info("master_link_status").equals("up")) {
                         replica.call("CLIENT KILL TYPE master");
                     }
                 }

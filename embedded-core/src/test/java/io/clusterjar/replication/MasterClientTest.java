@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On a replica the link to the master is a client, even before the master has sent a command. */
+/** A replica lists the link to its master as a client, even before the master has sent a command. */
 class MasterClientTest {
     private final ReplicationWorld world = new ReplicationWorld();
     private final Node master = world.node("master", "repl-ping-replica-period=3600", "enable-debug-command=yes");

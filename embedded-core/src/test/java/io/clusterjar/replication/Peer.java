@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Asks a server, ours or a real one, how its replication stands. */
+/** A connection that inspects the replication state of an embedded node or of {@code redis-server}. */
 final class Peer implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -46,7 +46,7 @@ final class Peer implements AutoCloseable {
         return client.call(line.split(" "));
     }
 
-    /** A field of {@code INFO}; empty when it is not there. */
+    /** Returns an {@code INFO} field, or an empty string if it is absent. */
     String info(String field) {
         for (String line : call("INFO ALL").split("\r\n")) {
             if (line.startsWith(field + ":")) {
@@ -60,7 +60,7 @@ final class Peer implements AutoCloseable {
         return Long.parseLong(info(field));
     }
 
-    /** All keys with their databases, types, and digests; last the digest of all. Equal for equal data. */
+    /** Returns the database, name, type and digest of every key, followed by the digest of the data set. */
     String data() {
         StringBuilder all = new StringBuilder();
         for (int db = 0; db < 16; db++) {
@@ -85,7 +85,7 @@ final class Peer implements AutoCloseable {
         return keys;
     }
 
-    /** Waits until this one, a replica, is in sync and has all of {@code master}'s stream. */
+    /** Waits until this replica has the same offset as {@code master}. */
     void awaitSameAs(Peer master) {
         await("link up", () -> info("master_link_status").equals("up"));
         await("all of the stream", () -> number("master_repl_offset") == master.number("master_repl_offset"));

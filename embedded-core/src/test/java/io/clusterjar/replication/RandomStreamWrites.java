@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Random writes to a few streams and their groups, with ids that the server chooses. */
+/** Random writes to a few streams and consumer groups, with server-generated IDs. */
 public final class RandomStreamWrites {
     private static final int KEYS = 3;
     private static final String[] TEMPLATES = {

@@ -4,7 +4,7 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.testing.RespClient;
 import java.util.SplittableRandom;
 
-/** Random writes of all types, to any of four databases, now and then in a transaction. */
+/** Random writes of all data types to four databases, some of them in transactions. */
 public final class RandomWrites {
     private static final String[] TEMPLATES = {
         "SET s$k $v",
@@ -64,10 +64,7 @@ public final class RandomWrites {
         random = new SplittableRandom(seed);
     }
 
-    /**
-     * Sends {@code count} writes through {@code client}; errors, as of a key that is not there, are as good as any
-     * reply.
-     */
+    /** Sends {@code count} writes through {@code client} and ignores error replies. */
     public void to(RespClient client, int count) {
         for (int i = 0; i < count; i++) {
             if (random.nextInt(20) == 0) {
@@ -101,7 +98,7 @@ public final class RandomWrites {
         return line.toString().split(" ");
     }
 
-    /** Six megabytes that cannot be compressed, so that a snapshot of them does not leave at once. */
+    /** Writes 6 MB of incompressible data, so that a snapshot cannot be sent in one write. */
     static void noise(RespClient to) {
         SplittableRandom random = new SplittableRandom(1);
         byte[] value = new byte[600_000];

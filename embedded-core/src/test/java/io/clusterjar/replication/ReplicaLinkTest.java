@@ -13,7 +13,6 @@ class ReplicaLinkTest {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int PIECES = 40;
 
-    /** A link on which nothing has to wait. */
     private static final class Straight extends DirectStream {
         private long sentBytes;
 

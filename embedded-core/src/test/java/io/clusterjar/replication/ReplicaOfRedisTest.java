@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Our node replicates a real Redis. */
 @Tag("once")
 class ReplicaOfRedisTest {
     private static final String[] OPTIONS = {
@@ -112,7 +111,7 @@ class ReplicaOfRedisTest {
             assertThat(master.call("WAIT 1 50000")).isEqualTo(":1\r\n");
 
             String offset = master.info("master_repl_offset");
-            // Redis looks at its clock now and then, so the lag is a second off at times.
+            // Redis caches its clock, so the lag can be off by one second.
             String line = "ip=10\\.1\\.2\\.3,port=4321,state=online,offset=" + offset + ",lag=(-1|0|1)";
             master.await("the request to acknowledge is acknowledged", () -> master.info("slave0")
                     .matches(line));

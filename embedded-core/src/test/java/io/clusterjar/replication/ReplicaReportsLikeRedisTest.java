@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A real replica and an embedded one follow the same master and report the same about it. */
 @BesideRedis("--enable-debug-command yes")
 class ReplicaReportsLikeRedisTest {
     private static final List<String> FAILING_STREAM =

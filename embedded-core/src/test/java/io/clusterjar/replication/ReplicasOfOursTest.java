@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a replica gets from our node, beside what it gets from a real Redis. */
 @Tag("once")
 class ReplicasOfOursTest {
     private static final String[] NOT_DISKLESS = {"--repl-diskless-sync", "no"};
@@ -161,7 +160,7 @@ class ReplicasOfOursTest {
         String command = "";
         while (!command.equals("SET done yes")) {
             command = RespText.line(RespText.wordsOf(replica.read()));
-            if (!command.toLowerCase(Locale.ROOT).equals("ping")) { // comes when it is time
+            if (!command.toLowerCase(Locale.ROOT).equals("ping")) { // pings depend on timing
                 commands.add(command);
             }
         }

@@ -7,7 +7,7 @@ import io.clusterjar.replication.ReplicationWorld.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Log lines about replication have the wording and the level that Redis 7.2 gives them. */
+/** Replication log lines have the same text and level as in Redis 7.2. */
 class ReplicationLogTest {
     private final ReplicationWorld world = new ReplicationWorld();
     private final Node master = world.node("master");

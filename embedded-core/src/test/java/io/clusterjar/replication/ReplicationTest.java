@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Masters, replicas and replicas of replicas in virtual time. */
 class ReplicationTest {
     private final ReplicationWorld world = new ReplicationWorld();
 
@@ -31,7 +30,7 @@ class ReplicationTest {
         writer.call("SELECT 3");
         writer.call("SET in-three 1");
         Node middle = world.node("middle").follow(top);
-        writer.call("SET selected 1"); // the stream is in database 3 when the last of the chain comes
+        writer.call("SET selected 1"); // the stream has database 3 selected when the last replica connects
         Node last = world.node("last").follow(middle);
         writer.call("SET after 2");
         writer.call("MULTI");
@@ -101,7 +100,7 @@ class ReplicationTest {
 
         assertThat(last.call("GET a")).isEqualTo("$1\r\n1\r\n");
         assertThat(middle.info("sync_full")).isEqualTo("1");
-        assertThat(middle.info("sync_partial_ok")).isEqualTo("0"); // the last one's link was never cut
+        assertThat(middle.info("sync_partial_ok")).isEqualTo("0"); // the last replica stayed connected
     }
 
     @Test
@@ -126,7 +125,8 @@ class ReplicationTest {
         Node replica = world.node("replica", "repl-timeout=12", "replica-serve-stale-data=no")
                 .follow(master);
         world.pass(60_000);
-        assertThat(replica.info("master_link_status")).isEqualTo("up"); // pings and acknowledgements keep it
+        // pings and acknowledgements keep the link alive
+        assertThat(replica.info("master_link_status")).isEqualTo("up");
         InjectedFault cut = world.world.network().cut(Links.between("master", "replica"), LinkCut.BLACKHOLE);
         world.pass(15_000);
         assertThat(master.info("connected_slaves")).isEqualTo("0");
@@ -181,7 +181,7 @@ class ReplicationTest {
         world.pass(3000);
         assertThat(raw.text()).containsPattern("^\n+\\+FULLRESYNC [0-9a-f]{40} \\d+\r\n\\$EOF:[0-9a-f]{40}\r\nREDIS");
         master.call("SET a 2");
-        assertThat(raw.text()).isEmpty(); // nothing before the first acknowledgement
+        assertThat(raw.text()).isEmpty(); // no stream before the first acknowledgement
         assertThat(raw.call("REPLCONF ACK 0")).contains("SELECT", "SET");
     }
 
@@ -205,7 +205,7 @@ class ReplicationTest {
         Node master = world.node("master", "client-output-buffer-limit=replica 20000 0 0", "repl-backlog-size=16384");
         Client raw = master.client();
         raw.call("REPLCONF capa eof");
-        raw.call("PSYNC ? -1"); // and never an acknowledgement
+        raw.call("PSYNC ? -1"); // never acknowledges
         assertThat(master.info("connected_slaves")).isEqualTo("1");
         master.call("SET a " + "x".repeat(15_000));
         assertThat(master.info("connected_slaves")).isEqualTo("1");
@@ -393,7 +393,7 @@ class ReplicationTest {
         assertThat(master.info("sync_partial_ok")).isEqualTo("1");
     }
 
-    /** An acknowledgement a second is always a little late. */
+    /** Acknowledgements are sent once per second, so each arrives slightly more than a second after the last. */
     @Test
     void shouldCountTheLagOfReplicasInWholeSeconds() {
         Node master = world.node("master", "min-replicas-to-write=1", "min-replicas-max-lag=1");

@@ -18,12 +18,12 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** Standalone nodes as assembled in earnest, in virtual time, and raw connections to them. */
+/** Fully assembled standalone nodes in virtual time, with raw client connections. */
 final class ReplicationWorld implements AutoCloseable {
     final SteppedWorld world = new SteppedWorld(7);
     private final NodeHost outside = world.host("outside");
 
-    /** A master without replicas; {@code settings} are {@code name=value}. */
+    /** Starts a master. Each setting has the form {@code name=value}. */
     Node node(String name, String... settings) {
         return new Node(name, settings);
     }
@@ -81,7 +81,7 @@ final class ReplicationWorld implements AutoCloseable {
             address = node.address();
         }
 
-        /** Follows {@code master}, and is in sync when this returns. */
+        /** Sends {@code REPLICAOF} and advances time far enough for the initial synchronisation. */
         Node follow(Node master) {
             call("REPLICAOF 127.0.0.1 " + master.address.port());
             pass(1200);
@@ -92,7 +92,7 @@ final class ReplicationWorld implements AutoCloseable {
             return new Client(this);
         }
 
-        /** A request through a connection of its own; the reply so far. */
+        /** Sends a request on a new connection and returns the reply received so far. */
         String call(String line) {
             return client().call(line);
         }
@@ -111,22 +111,22 @@ final class ReplicationWorld implements AutoCloseable {
         }
     }
 
-    /** Listens and answers every replica with {@code snapshot}, whatever it is; how often it was asked. */
+    /** Starts a fake master that sends {@code snapshot} to every replica. */
     FalseMaster falseMaster(String snapshot) {
         return new FalseMaster("100", snapshot.length(), snapshot);
     }
 
-    /** The same, and says that the snapshot is of {@code offset}. */
+    /** Starts a fake master that sends {@code snapshot} and announces {@code offset}. */
     FalseMaster falseMaster(String offset, String snapshot) {
         return new FalseMaster(offset, snapshot.length(), snapshot);
     }
 
-    /** Listens and begins to send every replica a snapshot, of which no more comes than its length. */
+    /** Starts a fake master that announces a snapshot but never sends it. */
     FalseMaster slowMaster() {
         return new FalseMaster("100", 1000, "");
     }
 
-    /** A master that talks well and sends what it was told to. */
+    /** A master that completes the handshake and sends a fixed payload. */
     final class FalseMaster {
         final Address address;
         int asked;
@@ -153,7 +153,7 @@ final class ReplicationWorld implements AutoCloseable {
         }
     }
 
-    /** A raw connection; it shows what came. */
+    /** A connection that returns raw RESP. */
     final class Client implements StreamHandler {
         private final ByteArrayOutputStream received = new ByteArrayOutputStream();
         private final Stream stream;
@@ -192,7 +192,7 @@ final class ReplicationWorld implements AutoCloseable {
             return text();
         }
 
-        /** What came since it was asked last. */
+        /** Returns the data received since the previous call. */
         String text() {
             pass(5);
             String text = received.toString(StandardCharsets.ISO_8859_1);

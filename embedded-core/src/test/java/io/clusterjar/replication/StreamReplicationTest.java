@@ -8,10 +8,11 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /**
- * Streams on masters and replicas, ours and real ones: the same entries in the same nodes, the same groups, the same
- * deliveries pending. As in Redis 7.2, a replica is told how many entries a group has read only where nobody need
- * acknowledge them, of a consumer only when it got something, and never that a consumer looked at its history; these
- * are not compared.
+ * Verifies that stream entries, radix tree nodes, consumer groups and pending entries replicate between embedded nodes
+ * and {@code redis-server}.
+ *
+ * <p>Three things are not compared, because Redis 7.2 does not fully replicate them: {@code entries-read} (only with
+ * {@code NOACK}), consumers that received no entry, and reads of a consumer's history.
  */
 class StreamReplicationTest {
     private static final String[] OPTIONS = {"--enable-debug-command", "yes", "--repl-diskless-sync-delay", "0"};
@@ -22,7 +23,7 @@ class StreamReplicationTest {
         assertThat(streams(replica)).isEqualTo(streams(master));
     }
 
-    /** All that is shown of all streams but for idle times. */
+    /** Describes all streams, without idle times. */
     private static String streams(Peer peer) {
         StringBuilder all = new StringBuilder();
         for (String key : RandomStreamWrites.keys()) {

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replicas get more keys than are written in one turn, while clients change them. */
+/** Tests a full synchronisation that spans several event-loop iterations while clients modify the keys. */
 class SynchronisationUnderWritesTest {
     private static final int KEYS = 50_000;
 
-    /** Writes until {@code over}; how often. */
+    /** Writes until {@code stopped} is set, and returns the number of rounds. */
     private static int write(int port, AtomicBoolean over) {
         try (Peer writer = new Peer(port)) {
             RandomWrites writes = new RandomWrites(port);

@@ -11,7 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Data and functions go from our nodes to each of the real servers, and the other way, and stay the same. */
+/**
+ * Replicates data and functions in both directions between embedded nodes and each supported Redis and Valkey version.
+ */
 class ThreeServersTest {
     private static final String LIBRARY =
             "#!lua name=lib\nredis.register_function('get', function(keys) return redis.call('get', keys[1]) end)";

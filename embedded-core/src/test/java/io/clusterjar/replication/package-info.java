@@ -1,2 +1,2 @@
-/** Replication, in virtual time and beside a real Redis. */
+/** Replication tests, in virtual time and against {@code redis-server}. */
 package io.clusterjar.replication;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a node may expect of its disk, of whatever kind it is. */
+/** Contract tests for every {@code Disk} implementation. */
 class DiskTest {
     private static final int LONG_BYTES = 1_000_000;
 

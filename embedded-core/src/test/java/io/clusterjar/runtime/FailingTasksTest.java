@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** What fails in a world ends a node or all of a loop's, is told, and leaves a loop that carries on. */
+/** A failing task stops its node, or all nodes of its loop. The failure is reported and the loop keeps running. */
 class FailingTasksTest extends WorldFixture {
     private final List<Throwable> failures = new ArrayList<>();
 
@@ -61,7 +61,7 @@ class FailingTasksTest extends WorldFixture {
     }
 
     /**
-     * Nobody knows what is missing when the network itself failed: the nodes of the loop end, and can be started again.
+     * The effect of a failure in the network layer is unknown, so all nodes of the loop stop. They can be restarted.
      */
     @Test
     void shouldEndAllNodesOfALoopWhenATaskOfNobodyFailsThere() {
@@ -70,7 +70,7 @@ class FailingTasksTest extends WorldFixture {
         world.atSafepoint(() -> world.after(Duration.ZERO, () -> {
             throw failure;
         }));
-        awaitDeath(a); // the first loop has the timers of nobody
+        awaitDeath(a); // unowned timers run on the first loop
         assertThat(failures).containsExactly(failure);
         assertThat(b.isAlive()).isTrue();
 
@@ -81,7 +81,7 @@ class FailingTasksTest extends WorldFixture {
     @Test
     void shouldTellWhoeverWaitsWhenAQuestionFails() {
         StackOverflowError failure = new StackOverflowError("as if");
-        for (int i = 0; i < 20; i++) { // as a guest, and by the loop's own hand
+        for (int i = 0; i < 20; i++) { // covers execution on the caller's thread and on the loop thread
             assertThatThrownBy(() -> world.call(a, () -> {
                         throw failure;
                     }))
@@ -139,9 +139,9 @@ class FailingTasksTest extends WorldFixture {
         assertThat(world.view("z1").addressOf(at)).isNotEqualTo(at);
     }
 
-    // ---- time that is long
+    // ---- long clock advances
 
-    /** Timers without end, so that a long time takes longer than anybody waits. */
+    /** Schedules timers endlessly, so that a long clock advance does not finish. */
     private void keepBusy(NodeHost host) {
         host.timers().after(1, () -> keepBusy(host));
     }

@@ -56,7 +56,7 @@ class FileDiskTest {
         }
     }
 
-    /** As {@code lost+found} in the root of a file system. */
+    /** An example is {@code lost+found} in the root of a file system. */
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void shouldPassOverAFolderThatIsClosedToIt() throws IOException {

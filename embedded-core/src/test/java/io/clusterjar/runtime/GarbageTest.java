@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GarbageTest {
-    /** Fills most of its heap with garbage, and asks for room. */
+    /** Fills most of the heap with garbage, then requests memory. */
     static final class Program {
         private static final int MEGABYTE = 1024 * 1024;
         private static volatile byte[] garbage = {};

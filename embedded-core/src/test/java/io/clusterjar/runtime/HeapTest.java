@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Filling memory with the help of another thread, whatever becomes of that. */
+/** Tests filling memory in parallel with a helper thread that may be unavailable or fail. */
 class HeapTest {
     private final List<String> done = new ArrayList<>();
 

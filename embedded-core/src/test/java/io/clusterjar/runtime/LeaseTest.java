@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class LeaseTest {
-    /** Who asks on and on from inside would shut out all who come by the sockets. */
+    /** Otherwise a stream of in-process calls would starve socket clients. */
     @Test
     void shouldLetNoGuestInBeforeALoopThatWaits() throws InterruptedException {
         Lease lease = new Lease();

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What faults of links do in every world. */
+/** Link fault tests for every runtime. */
 abstract class LinkFaultSuite extends WorldFixture {
     private static final Duration RETRANSMISSION = Duration.ofMillis(Pipe.RETRANSMISSION_MS);
 
@@ -25,7 +25,7 @@ abstract class LinkFaultSuite extends WorldFixture {
         InjectedFault cut = world.network().partition(List.of("a"), List.of("b"), LinkCut.BLACKHOLE);
         write(a, client, "lost?");
         pass(Duration.ofSeconds(
-                60)); // sent again after 0.2, 0.6, 1.4, 3, 6.2, 12.6, 25.4 and 51 s, and next after 102.2
+                60)); // retransmitted at 0.2, 0.6, 1.4, 3, 6.2, 12.6, 25.4 and 51 s; next at 102.2 s
         assertThat(server().events).isEmpty();
         cut.close();
         assertThat(cut.isActive()).isFalse();
@@ -218,7 +218,7 @@ abstract class LinkFaultSuite extends WorldFixture {
         settle();
         assertThat(server().text).hasToString("x");
         pass(Duration.ofSeconds(1)
-                .plus(RETRANSMISSION)); // sent again too early twice, and the third time 400 ms after it is up
+                .plus(RETRANSMISSION)); // two retransmissions are lost; the third follows 400 ms after the link is up
         assertThat(server().text).hasToString("x");
         pass(RETRANSMISSION);
         assertThat(server().text).hasToString("xy");

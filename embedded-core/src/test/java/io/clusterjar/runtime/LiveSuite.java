@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What a live world does besides: real time, threads, ports. Time is frozen unless a test lets it run. */
+/** Tests specific to the real-time runtime: clock, threads and ports. Time is frozen unless a test unfreezes it. */
 abstract class LiveSuite extends SocketSuite {
     abstract int loopCount();
 
@@ -56,7 +56,7 @@ abstract class LiveSuite extends SocketSuite {
     }
 
     @Test
-    @SuppressWarnings("try") // one is closed early, and then its port is free
+    @SuppressWarnings("try") // a view is closed early to check that its port is released
     void shouldGiveViewsPortsAndSidesOfTheirOwn() throws Exception {
         Address atA = echo(a);
         Address atB = echo(b);
@@ -159,7 +159,7 @@ abstract class LiveSuite extends SocketSuite {
             }
         });
         long leastMs = Long.MAX_VALUE;
-        for (int i = 0; i < 5 && leastMs >= 2000; i++) { // a busy machine may make it wait as long at times
+        for (int i = 0; i < 5 && leastMs >= 2000; i++) { // retry, because machine load can exceed the limit
             ticks[0] = 0;
             long startNs = System.nanoTime();
             pass(Duration.ofSeconds(20));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whatever is thrown on the thread of a loop, and wherever: nobody waits for ever, and who ends says why. */
+/** Any throwable on a loop thread must be reported, and must not leave a caller blocked. */
 @Timeout(30)
 class LoopThreadTest extends WorldFixture {
     private final List<Throwable> failures = new ArrayList<>();
@@ -44,7 +44,7 @@ class LoopThreadTest extends WorldFixture {
                 .isTrue();
     }
 
-    /** As code in Kotlin does, and Java that hides it. */
+    /** Throws a checked exception without declaring it, as Kotlin code can. */
     @SuppressWarnings("unchecked")
     private static <E extends Throwable> void throwUndeclared(Throwable failure) throws E {
         throw (E) failure;
@@ -53,7 +53,7 @@ class LoopThreadTest extends WorldFixture {
     @Test
     void shouldHandBackACheckedExceptionThatNobodyDeclared() {
         IOException failure = new IOException("as if");
-        for (int i = 0; i < 20; i++) { // as a guest, and by the loop's own hand
+        for (int i = 0; i < 20; i++) { // covers execution on the caller's thread and on the loop thread
             assertThatThrownBy(() -> world.atSafepoint(() -> throwUndeclared(failure)))
                     .isInstanceOf(CompletionException.class)
                     .hasCause(failure);
@@ -92,7 +92,7 @@ class LoopThreadTest extends WorldFixture {
         assertThat(world.call(world.host("b"), () -> "again")).isEqualTo("again");
     }
 
-    /** A log that fails while it is told of a failure, as it does when there is no memory for the message. */
+    /** A log handler that throws, as it would without memory for the message. */
     private static final class BrokenLog extends Handler {
         @Override
         public void publish(LogRecord record) {
@@ -127,7 +127,7 @@ class LoopThreadTest extends WorldFixture {
         }
     }
 
-    /** Without its selector a loop can neither sleep nor be woken, and every one of its turns fails. */
+    /** Without its selector a loop can neither block nor be woken, and every iteration fails. */
     @Test
     void shouldLetNobodyWaitWhenTheLoopItselfIsBroken() throws Exception {
         hearFailures();

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What a node's wall clock shows when somebody sets the machine's. */
+/** Tests a node's wall clock when the system clock is adjusted. */
 class MachineClockTest {
     private static final long DAY_MS = 86_400_000;
     private static final long MINUTE_MS = 60_000;
@@ -22,7 +22,7 @@ class MachineClockTest {
         return world;
     }
 
-    /** Sets the machine's clock; a second later a node is asked how far its own is ahead of what the machine's was. */
+    /** Shifts the system clock, forces the periodic check, and returns the node's lead over the unshifted clock. */
     private long aheadMs(LiveWorld world, NodeHost node, long differenceMs) {
         setMs.set(differenceMs);
         ClusterTime time = world.time();
@@ -32,7 +32,7 @@ class MachineClockTest {
         long shownMs;
         do {
             shownMs = world.<Long>call(node, () -> node.clock().nowMs());
-        } while (time.nextLookNs == 0); // a busy machine may make it look again
+        } while (time.nextLookNs == 0); // under load the check may need a retry
         return shownMs - System.currentTimeMillis();
     }
 

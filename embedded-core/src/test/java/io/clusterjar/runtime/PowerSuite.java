@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What others see of a machine that loses its power, and of one that has it again. */
+/** Tests how peers observe a host that loses and regains power. */
 abstract class PowerSuite extends WorldFixture {
     static final Duration MOMENT = Duration.ofMillis(1);
     static final Duration PATIENCE = Duration.ofMillis(924_600);
@@ -79,7 +79,7 @@ abstract class PowerSuite extends WorldFixture {
         settle();
         b.losePower();
         write(a, busy, "x");
-        pass(Duration.ofSeconds(10)); // sent again after 6.2 s, and next after 12.6
+        pass(Duration.ofSeconds(10)); // retransmitted at 6.2 s; next at 12.6 s
         powerOn(at, StreamPlane.BUS);
         pass(Duration.ofMillis(2_599));
         assertThat(busy.events).containsExactly("open");
@@ -110,7 +110,7 @@ abstract class PowerSuite extends WorldFixture {
         b.losePower();
         StreamRecorder client = connect(a, at, StreamPlane.BUS);
         write(a, client, "x");
-        pass(Duration.ofSeconds(4)); // tried again after 3 s, and next after 7
+        pass(Duration.ofSeconds(4)); // retried at 3 s; next at 7 s
         powerOn(at, StreamPlane.BUS);
         pass(Duration.ofMillis(2_999));
         assertThat(client.events).isEmpty();

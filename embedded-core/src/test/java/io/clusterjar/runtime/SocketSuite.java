@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** What clients over real sockets see of a live world. */
+/** Tests the real-time runtime with clients on real sockets. */
 abstract class SocketSuite extends WorldSuite {
     static final int PATIENCE_MS = 10_000;
 
@@ -37,7 +37,7 @@ abstract class SocketSuite extends WorldSuite {
         return socket;
     }
 
-    /** Nobody answers a client that wants to connect. */
+    /** Asserts that a connection attempt times out. */
     static void assertOutOfReach(Address at) throws IOException {
         try (Socket socket = new Socket()) {
             assertThatThrownBy(() -> socket.connect(new InetSocketAddress(at.host(), at.port()), 100))
@@ -62,7 +62,7 @@ abstract class SocketSuite extends WorldSuite {
         return listen(host, StreamPlane.CLIENT, true).address();
     }
 
-    @SuppressWarnings("try") // closing it by hand is what is tested
+    @SuppressWarnings("try") // the test closes the socket explicitly
     @Test
     void shouldServeRealClients() throws Exception {
         try (Socket client = open(echo(b))) {
@@ -102,7 +102,7 @@ abstract class SocketSuite extends WorldSuite {
         assertThat(ended.await(PATIENCE_MS, TimeUnit.MILLISECONDS)).isTrue();
     }
 
-    /** As much as is read at once, and the end right behind it. */
+    /** Sends exactly one read buffer of data, immediately followed by the end of the stream. */
     @Test
     void shouldAnswerWhatComesRightBeforeTheEnd() throws Exception {
         String much = "x".repeat(65_536);
@@ -110,7 +110,7 @@ abstract class SocketSuite extends WorldSuite {
             assertThat(ask(client, "PING")).isEqualTo("PING");
             world.call(
                     b,
-                    () -> { // nobody reads meanwhile
+                    () -> { // keeps the loop from reading meanwhile
                         say(client, much);
                         client.shutdownOutput();
                         return much;

@@ -14,7 +14,7 @@ class SteppedTcpTest extends TcpSuite {
     @Test
     void shouldTimeOutWhatWasHandedOverInTheTurnInWhichThePowerWasLost() {
         StreamRecorder client = link(StreamPlane.BUS);
-        write(a, client, "x"); // nothing runs between this and the next line
+        write(a, client, "x"); // no event runs between this line and the next
         b.losePower();
         pass(PATIENCE.minus(MOMENT));
         assertThat(client.events).containsExactly("open");

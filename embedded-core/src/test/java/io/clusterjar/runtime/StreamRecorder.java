@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers what a stream says; neighbouring bytes are joined. */
+/** Records the events of a stream and concatenates its data. */
 final class StreamRecorder implements StreamHandler {
     final List<String> events = new CopyOnWriteArrayList<>();
     final StringBuffer text = new StringBuffer();

@@ -15,9 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How long streams believe in each other, and what a side hears that has missed the end of the other. */
+/** Tests the TCP model: retransmission, timeouts, half-open connections and keep-alive. */
 abstract class TcpSuite extends PowerSuite {
-    // ---- bytes that nobody acknowledges
+    // ---- unacknowledged data
 
     @Test
     void shouldTimeOutWhenNobodyAcknowledgesWhatItWrote() {
@@ -142,8 +142,9 @@ abstract class TcpSuite extends PowerSuite {
         pass(Duration.ofSeconds(10));
         write(
                 a, client,
-                "x"); // up from 300, 610 and 920 s on, for ten; sent again after 204.6, 324.6, 444.6, 564.6, 684.6 and
-        // 804.6 s
+                // the link is up for 10 s from 300, 610 and 920 s; retransmissions are every 120 s from 204.6 to 804.6
+                // s
+                "x");
         pass(PATIENCE.minus(MOMENT));
         assertThat(client.events).containsExactly("open");
         pass(MOMENT);
@@ -174,7 +175,7 @@ abstract class TcpSuite extends PowerSuite {
         assertThat(client.events).containsExactly("open", "TIMED_OUT");
     }
 
-    // ---- ends that the other side misses
+    // ---- lost FIN and RST
 
     @Test
     void shouldDeliverTheEndWithTheNextRetransmission() {
@@ -196,7 +197,7 @@ abstract class TcpSuite extends PowerSuite {
         InjectedFault cut = blackHole();
         write(a, client, "bye");
         close(a, client);
-        pass(Duration.ofSeconds(60)); // would be sent again after 102.2 s, when it is given up
+        pass(Duration.ofSeconds(60)); // the next retransmission, at 102.2 s, coincides with the orphan timeout
         cut.close();
         pass(Duration.ofHours(1));
         assertThat(server().events).isEmpty();
@@ -362,7 +363,7 @@ abstract class TcpSuite extends PowerSuite {
         Address at = listen(b, StreamPlane.BUS);
         InjectedFault cut = blackHole();
         StreamRecorder client = connect(a, at, StreamPlane.BUS);
-        pass(Duration.ofSeconds(10)); // tried again after 1, 3 and 7 s, and next after 15
+        pass(Duration.ofSeconds(10)); // retried at 1, 3 and 7 s; next at 15 s
         cut.close();
         pass(Duration.ofMillis(4_999));
         assertThat(client.events).isEmpty();

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Two hosts in a world, {@code a} and {@code b}, and streams between them. */
+/** A runtime with two hosts, {@code a} and {@code b}, and helpers to connect them. */
 abstract class WorldFixture {
     World world;
     NodeHost a;

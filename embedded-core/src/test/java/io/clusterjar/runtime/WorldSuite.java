@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** What every world does alike. */
+/** Contract tests for every runtime. */
 abstract class WorldSuite extends LinkFaultSuite {
     @Test
     void shouldDeliverInOrderWhenWrittenBeforeAndAfterOpening() {
@@ -138,7 +138,7 @@ abstract class WorldSuite extends LinkFaultSuite {
         List<String> slept = new ArrayList<>();
         world.atSafepoint(() -> b.attach(
                 () -> {
-                    if (slept.isEmpty()) { // as one that waits for its disk
+                    if (slept.isEmpty()) { // simulates a blocking disk write
                         b.sleep(1000, () -> slept.add("once"));
                     }
                 },

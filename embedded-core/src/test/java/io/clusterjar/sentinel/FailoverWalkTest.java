@@ -11,11 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The walk of Redis' documentation: three sentinels with a quorum of two, a master that dies, what is told of it, and when.
+ * Checks the order and timing of events in the Redis documentation's example: three sentinels, a quorum of two and a
+ * crashed master.
  */
 class FailoverWalkTest {
     private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
-    /** Pings are a second apart, and a sentinel looks ten times a second or more. */
+    /** Sentinels ping once per second and run their timer at least ten times per second. */
     private static final Duration PING_PERIOD = Duration.ofSeconds(1);
 
     private static final Duration LOOKS = Duration.ofMillis(300);
@@ -53,7 +54,7 @@ class FailoverWalkTest {
             assertThat(Duration.between(death, down.at()))
                     .isBetween(DOWN_AFTER, DOWN_AFTER.plus(PING_PERIOD).plus(LOOKS));
             assertThat(Duration.between(down.at(), first(all, "+odown").at())).isLessThan(PING_PERIOD.plus(LOOKS));
-            // asked at once, elected at the next look; INFO of replicas comes each second then
+            // votes are requested immediately and counted on the next tick; replicas are then polled once per second
             assertThat(Duration.between(
                             first(all, "+odown").at(),
                             first(all, "+switch-master").at()))
@@ -86,7 +87,7 @@ class FailoverWalkTest {
                 "+promoted-slave " + chosen,
                 "+failover-state-reconf-slaves " + master,
                 "+slave-reconf-sent " + replica(other, old),
-                "-odown " + master, // the others have switched, and do not hold the old master for down any more
+                "-odown " + master, // the other sentinels have switched and no longer report the old master as down
                 "+slave-reconf-inprog " + replica(other, old),
                 "+slave-reconf-done " + replica(other, old),
                 "+failover-end " + master,

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Two sentinels of ours and a real one are a group: they vote for each other, and whoever leads says the same.
- * {@code -Dclusterjar.test.sentinel.rounds=100} kills more masters than the suite does.
+ * Runs two embedded sentinels and a real one as a group. They must vote for each other and publish the same events as
+ * leader. {@code -Dclusterjar.test.sentinel.rounds=N} repeats the failovers.
  */
 @Tag("once")
 class MixedGroupTest {
@@ -65,7 +65,7 @@ class MixedGroupTest {
         }
     }
 
-    /** On a busy machine some may seem dead that are not; then the steps are others, and are taken again. */
+    /** Returns the events of a failover. Retries if machine load caused a false failure detection. */
     private static List<String> stepsOverRealServers(int leader) throws IOException {
         String disturbance = "(-sdown|\\+sdown (slave|sentinel)|-failover-abort).*";
         List<String> steps = stepsOnce(leader);
@@ -100,7 +100,7 @@ class MixedGroupTest {
         }
     }
 
-    /** Two of ours and a real one, which watch the same master. */
+    /** Two embedded sentinels and a real one that monitor the same master. */
     private static final class Group implements AutoCloseable {
         private final List<Integer> ports = new ArrayList<>();
         private final List<RespClient> sentinels = new ArrayList<>();
@@ -129,7 +129,7 @@ class MixedGroupTest {
             return new RespClient(new Socket(InetAddress.getLoopbackAddress(), ports.get(index)));
         }
 
-        /** Only this one will see for itself that the master is down; it needs the votes of others all the same. */
+        /** Makes {@code leader} the only sentinel that detects the failure. It still needs the votes of the others. */
         void prepare(int leader) {
             for (int i = 0; i < sentinels.size(); i++) {
                 String downAfterMs = i == leader ? "1000" : "100000";
@@ -138,7 +138,7 @@ class MixedGroupTest {
             }
         }
 
-        /** Waits until all of them name the same other master; its port. */
+        /** Waits until all sentinels report the same new master, and returns its port. */
         int awaitNext(int port) {
             List<Integer> named = sentinels.stream()
                     .map(sentinel -> SentinelViews.awaitOtherMaster(sentinel, port))
@@ -148,7 +148,7 @@ class MixedGroupTest {
             return named.get(0);
         }
 
-        /** Events and their texts, up to the last replica of the new master. */
+        /** Returns the events up to the last {@code +slave} of the new master. */
         List<String> stepsUntilTheSwitch(RespClient listener) {
             List<String> steps = new ArrayList<>();
             int replicas = 0;

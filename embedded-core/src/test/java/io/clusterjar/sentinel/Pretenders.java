@@ -25,11 +25,11 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Servers that tell sentinels what a test wants them to believe, over real ports. Each is told what to say before a sentinel
- * hears of it, and counts how often it was asked: so all goes the same way each time.
+ * Scripted servers on real ports for sentinels to monitor. Each is configured in advance and changes its behaviour by
+ * request count instead of time, so runs are repeatable.
  */
 final class Pretenders implements AutoCloseable {
-    /** Of a sentinel that lives among them, and never ends itself. */
+    /** Process control for a sentinel that never stops itself. */
     static final NodeLife IMMORTAL = new NodeLife() {
         @Override
         public void crash() {}
@@ -63,7 +63,7 @@ final class Pretenders implements AutoCloseable {
         return added;
     }
 
-    /** Lets a sentinel live among them. */
+    /** Starts a sentinel in the same runtime. */
     SentinelServer add(Function<NodePorts, SentinelServer> maker) {
         NodeHost home = world.host("sentinel");
         List<SentinelServer> made = new ArrayList<>();
@@ -77,7 +77,7 @@ final class Pretenders implements AutoCloseable {
         return made.get(0);
     }
 
-    /** The first of that label. */
+    /** Returns a server with the given label. */
     Pretender at(String label) {
         return byPort.values().stream()
                 .filter(each -> each.label.equals(label))
@@ -85,7 +85,7 @@ final class Pretenders implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** The text with labels in place of ports. */
+    /** Replaces the ports in {@code text} with labels. */
     String named(String text) {
         String named = text;
         for (Pretender each : byPort.values()) {
@@ -102,7 +102,7 @@ final class Pretenders implements AutoCloseable {
         }
     }
 
-    /** One of them: a master without replicas that does as it is told, unless something else is said. */
+    /** A scripted server. By default, a master without replicas that accepts {@code SLAVEOF}. */
     final class Pretender {
         private final String label;
         final List<Pretender> replicas = new ArrayList<>();
@@ -112,16 +112,16 @@ final class Pretenders implements AutoCloseable {
         Pretender master;
 
         boolean obeys = true;
-        /** The digits of its run id: of replicas that are equal, the smallest id is promoted. */
+        /** The digit that makes up the run ID. Among equal replicas, the smallest ID is promoted. */
         char id = '5';
-        /** After so many INFOs it says nothing more. */
+        /** The server stops replying after this many {@code INFO} requests. */
         int lastInfo = Integer.MAX_VALUE;
-        /** From which INFO on it has another run id. */
+        /** The number of the first {@code INFO} reply with a new run ID. */
         int rebornAt = Integer.MAX_VALUE;
-        /** At which INFOs it takes itself for a replica, whatever it is. */
+        /** Selects the {@code INFO} replies that report the replica role regardless of the actual role. */
         IntPredicate doubts = number -> false;
 
-        /** The first hello that a sentinel has published here. */
+        /** The first hello message that a sentinel published here. */
         final CompletableFuture<String> hello = new CompletableFuture<>();
 
         private int infos;

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Sentinels get in at nodes that do not let everybody in, and are not confused when they are sent away. */
+/** Tests sentinels with passwords, renamed commands, TLS and dropped connections. */
 class SentinelAccessTest {
     private static EmbeddedSentinelBuilder group() {
         return EmbeddedSentinel.builder().downAfter(Duration.ofSeconds(5));
@@ -116,13 +116,13 @@ class SentinelAccessTest {
         }
     }
 
-    /** The ids of connections that listen at the master. */
+    /** Returns the IDs of the master's Pub/Sub connections. */
     private static List<String> listeners(EmbeddedSentinel redis) {
         Object clients = redis.masterNamed("mymaster").execute("CLIENT", "LIST", "TYPE", "pubsub");
         return String.valueOf(clients).lines().map(line -> line.split(" ")[0]).toList();
     }
 
-    /** A file may open both ports; others come by the one that they are told. */
+    /** A configuration may open both ports. Peers connect to the announced one. */
     @Test
     void shouldTellOthersThePortForTlsWhenTheyUseTls() throws Exception {
         KeyRing ring = KeyRing.make(List.of("localhost"));
@@ -156,7 +156,7 @@ class SentinelAccessTest {
         }
     }
 
-    /** Each try leaves a command without a reply; a hundred of them must not keep a sentinel from pinging. */
+    /** Each attempt leaves a command unanswered. A hundred of them must not stop a sentinel from pinging. */
     @Test
     void shouldGoOnPingingWhenTheyAreNotLetInToListen() {
         try (EmbeddedSentinel redis = group().password("secret").startStepped(1)) {
@@ -171,7 +171,7 @@ class SentinelAccessTest {
         }
     }
 
-    /** To people and to clients alike, also after they have read it in their files. */
+    /** Covers events and replies, also after the name is reloaded from the configuration file. */
     @Test
     void shouldKnowMastersWhoseNamesAreNotAscii() {
         try (EmbeddedSentinel redis = group().sentinels(1).startStepped(1)) {
@@ -192,7 +192,7 @@ class SentinelAccessTest {
         }
     }
 
-    /** Redisson leaves out a replica that seems to follow another master than the one that it was told. */
+    /** Redisson ignores a replica whose master address differs from the one that the sentinel reported. */
     @Test
     void shouldTellWhomReplicasFollowAsTheClientReachesIt() throws Exception {
         try (EmbeddedSentinel redis = group().sentinels(1).start()) {

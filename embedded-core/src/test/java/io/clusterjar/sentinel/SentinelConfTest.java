@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The {@code sentinel} lines of a configuration file, read and written as Redis does. */
 class SentinelConfTest {
     @Test
     void shouldReadWordsInEitherKindOfQuotes() {
@@ -64,7 +63,7 @@ class SentinelConfTest {
                         "known-sentinel real 10.0.0.3 26379 c");
     }
 
-    /** What a real one has written is what we make of the same file and the same lines. */
+    /** Given the same file and lines, the rewrite must match that of a real sentinel. */
     @Test
     void shouldPutLinesWhereARealSentinelPutsThem() {
         String[] told = {

@@ -25,15 +25,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What seldom happens to masters: fail-overs that come to nothing, replicas that do not obey, sentinels that move. A sentinel
- * of ours and a real one live through all of it at the same time, each among servers of its own, and tell the same.
+ * Compares the events of an embedded and a real sentinel in rare cases: aborted failovers, replicas that ignore
+ * {@code SLAVEOF}, and sentinels that change address. Each sentinel monitors its own fake servers, and all cases run
+ * concurrently.
  */
 @Tag("once")
 class SentinelEventsLikeRedisTest {
     private static final String PERIODS =
             "info-period 100 publish-period 50 election-timeout 300 slave-reconf-timeout 300 tilt-trigger 100000";
 
-    /** The names of the masters, and the last event about each that is looked at. */
+    /** Maps each master name to the last event that is compared. */
     private static final Map<String, String> LAST = Map.ofEntries(
             Map.entry("lonely", "-failover-abort-no-good-slave"),
             Map.entry("outvoted", "-failover-abort-not-elected"),
@@ -70,7 +71,7 @@ class SentinelEventsLikeRedisTest {
         }
     }
 
-    /** On a busy machine servers that live may seem dead; then all goes another way, and is done again. */
+    /** Returns the events per master. Retries if machine load caused a false failure detection. */
     private static Map<String, List<String>> eventsAt(int port) {
         Life life = new Life(port);
         Map<String, List<String>> told = life.events();
@@ -81,7 +82,7 @@ class SentinelEventsLikeRedisTest {
         return told;
     }
 
-    /** One sentinel, and what it watches. */
+    /** One run of all cases against one sentinel. */
     private static final class Life {
         private final int port;
         private final RespClient sentinel;
@@ -171,7 +172,7 @@ class SentinelEventsLikeRedisTest {
             Pretender second = all.add("second");
             greet(ONE, first, "twin", twin, 0);
             greet(ONE, first, "moved", moved, 0);
-            hello("localhost", ONE, first, "moved", moved, 0); // which is where it was
+            hello("localhost", ONE, first, "moved", moved, 0); // the same address, by name
             greet(ONE, second, "moved", moved, 0);
             greet(OTHER, second, "moved", moved, 0);
             greet(OTHER, second, "moved", second, 7);
@@ -193,7 +194,7 @@ class SentinelEventsLikeRedisTest {
             order("SET " + name + " " + options);
         }
 
-        /** Another sentinel, which is where {@code at} is, says whom it takes for the master. */
+        /** Publishes a hello message from another sentinel at the address of {@code at}. */
         private void greet(String id, Pretender at, String name, Pretender master, int epoch) {
             hello("127.0.0.1", id, at, name, master, epoch);
         }
@@ -231,7 +232,10 @@ class SentinelEventsLikeRedisTest {
             return fields.get(fields.indexOf("config-epoch") + 1);
         }
 
-        /** What is told again until its next INFO shows that a replica has obeyed counts once. */
+        /**
+         * Records an event. Consecutive duplicates count once, because a sentinel repeats an event until {@code INFO}
+         * shows the new role.
+         */
         private void note(String name, String step) {
             List<String> steps = told.computeIfAbsent(name, key -> new ArrayList<>());
             if (steps.isEmpty() || !steps.get(steps.size() - 1).equals(step)) {
@@ -239,7 +243,7 @@ class SentinelEventsLikeRedisTest {
             }
         }
 
-        /** Takes down an event, and lets time run out where that is to happen next. */
+        /** Reads and records one event, and shortens the failover timeout if the case expects a timeout next. */
         private void hear(RespClient listener, Pretenders all) {
             byte[][] message = RespText.wordsOf(listener.read());
             String event = Bytes.text(message[2]);
@@ -249,9 +253,9 @@ class SentinelEventsLikeRedisTest {
                 if (open.remove(event)) {
                     told.put(event, List.of(text));
                 }
-                return; // epochs and votes have no master's name
+                return; // epoch and vote events have no master name
             }
-            if (event.equals("+set")) { // the answer to an order, which may come between others
+            if (event.equals("+set")) { // caused by SENTINEL SET, so its position varies
                 told.computeIfAbsent(event, key -> new ArrayList<>()).add(all.named(text));
             } else if (open.contains(name)) {
                 note(name, event + " " + all.named(text));
@@ -259,8 +263,7 @@ class SentinelEventsLikeRedisTest {
                         || event.equals("+sdown") && text.startsWith("slave ")
                         || event.startsWith("-failover-abort") && !event.equals(LAST.get(name));
                 if (name.equals("overtaken") && event.equals("+slave-reconf-sent")) {
-                    // another fail-over has made a master of the old one again, and this one knows no better than to go
-                    // on
+                    // A newer failover restores the old master, but this one continues.
                     greet(NEWER, all.at("newer"), name, all.at(name), NEWER_EPOCH);
                     order("SET " + name + " failover-timeout 100");
                 }

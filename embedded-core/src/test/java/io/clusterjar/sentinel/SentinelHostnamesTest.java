@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Servers that are known by a name, and names that lead nowhere for a while. */
 class SentinelHostnamesTest {
-    /** To Java no address is this machine's, where the master is: it would be told to follow itself. */
+    /**
+     * Java treats a missing address as the local host, where the master runs. The master would then be made its own
+     * replica.
+     */
     @Test
     void shouldConnectToNobodyWhenANameLeadsNowhere() throws Exception {
         try (Pretenders all = new Pretenders()) {
@@ -65,7 +67,8 @@ class SentinelHostnamesTest {
                 .startStepped(1)) {
             ClusterNode old = redis.masterNamed("mymaster");
             ClusterNode next = redis.replicas().get(0);
-            redis.clock().advance(Duration.ofSeconds(25)); // the master has said by what names it knows them
+            // until the master has reported the host names of its replicas
+            redis.clock().advance(Duration.ofSeconds(25));
             old.crash();
             redis.await().masterOf("mymaster").is(next);
             old.restart();
@@ -93,7 +96,7 @@ class SentinelHostnamesTest {
                 .startStepped(1)) {
             SentinelNode sentinel = redis.sentinel(0);
             ClusterNode next = redis.replicas().get(0);
-            redis.clock().advance(Duration.ofSeconds(25)); // the master has said by what name it knows it
+            redis.clock().advance(Duration.ofSeconds(25)); // until the master has reported the host name of its replica
 
             sentinel.execute("SENTINEL", "CONFIG", "SET", "resolve-hostnames", "no");
             sentinel.execute("SENTINEL", "FAILOVER", "mymaster");

@@ -25,11 +25,11 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
 /**
- * A sentinel of ours and a real one watch the same real master, and are told and asked the same, line by line of
- * {@code sentinel-conversation.txt}: they answer the same, letter for letter.
+ * Sends each line of {@code sentinel-conversation.txt} to an embedded and a real sentinel that monitor the same master,
+ * and compares the replies exactly.
  */
 class SentinelLikeRedisTest {
-    /** Times, and what a server draws for itself. */
+    /** Fields that vary between runs, such as times and run IDs. */
     private static final String CHANGING =
             "(\\$\\d+\\r\\n(?:last-ping-sent|last-ok-ping-reply|last-ping-reply|info-refresh"
                     + "|role-reported-time|last-hello-message|slave-repl-offset|link-refcount|link-pending-commands|runid)"
@@ -46,7 +46,7 @@ class SentinelLikeRedisTest {
                         InetAddress.getLoopbackAddress(),
                         embedded.sentinels().get(0).port()));
                 RespClient theirs = real.connect()) {
-            awaitLink(replica); // each sentinel would look at another moment
+            awaitLink(replica); // otherwise the sentinels could observe different link states
             ours.call("SENTINEL", "REMOVE", "mymaster");
             List<RespClient> all = List.of(ours, theirs);
             for (RespClient sentinel : all) {
@@ -83,7 +83,7 @@ class SentinelLikeRedisTest {
         }
     }
 
-    /** Sections and the names of fields. */
+    /** Returns the section headers and field names. */
     private static List<String> fields(String info) {
         return info.lines()
                 .skip(1)
@@ -95,7 +95,7 @@ class SentinelLikeRedisTest {
     private static String masked(byte[] reply, boolean inAnyOrder) {
         String text = new String(reply, StandardCharsets.ISO_8859_1)
                 .replaceAll(CHANGING, "$1?\r\n")
-                .replace("$19\r\nmaster,disconnected", "$6\r\nmaster") // for a moment, after its password was set
+                .replace("$19\r\nmaster,disconnected", "$6\r\nmaster") // transient, after the password was set
                 .replaceAll("[0-9a-f]{40}", "<id>");
         return inAnyOrder ? RespText.showSorted(reply) : text;
     }

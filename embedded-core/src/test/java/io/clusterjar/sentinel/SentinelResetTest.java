@@ -7,7 +7,6 @@ import io.clusterjar.EmbeddedSentinel;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Sentinels and whom they watch begin anew, whatever was on its way between them. */
 class SentinelResetTest {
     @Test
     void shouldForgetTheFailoverWhateverMessagesOfItAreStillOnTheirWay() {
@@ -16,7 +15,7 @@ class SentinelResetTest {
                 .downAfter(Duration.ofSeconds(2))
                 .startStepped(1)) {
             ClusterNode first = redis.masterNamed("mymaster");
-            for (int ms = 2000; ms < 6000; ms += 200) { // from when they see it down to well after its successor rules
+            for (int ms = 2000; ms < 6000; ms += 200) { // from failure detection until well after the promotion
                 redis.network().allLinks().latency(Duration.ofMillis(50));
                 first.crash();
                 redis.clock().advance(Duration.ofMillis(ms));

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Scripts of operators are called in a fail-over as by a real sentinel: with what, and again when they fail. */
+/** Compares the arguments and retries of notification and reconfiguration scripts with a real sentinel. */
 @Tag("once")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class SentinelScriptsLikeRedisTest {
     private static final long TIMEOUT_MS = 60_000;
     private static final long PAUSE_MS = 20;
 
-    /** Wants to be called three times for one event, and fails for good at another. */
+    /** Succeeds on the third attempt for one event, and fails permanently for another. */
     private static final String SCRIPT = """
             #!/bin/sh
             echo "$*" >> "$0.log"
@@ -91,7 +91,7 @@ class SentinelScriptsLikeRedisTest {
                 .runScripts()
                 .start()) {
             SentinelNode sentinel = redis.sentinel(0);
-            sentinel.execute("SENTINEL", "RESET", "mymaster"); // of which it tells
+            sentinel.execute("SENTINEL", "RESET", "mymaster"); // triggers a notification
             redis.await().until("it runs", () -> String.valueOf(sentinel.execute("INFO", "sentinel"))
                     .contains("sentinel_running_scripts:1"));
             Matcher pid = Pattern.compile("pid\\W+(\\d+)")
@@ -108,7 +108,7 @@ class SentinelScriptsLikeRedisTest {
         return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
-    /** What a script was called with, sorted, for several run at a time; and what is told of its failure. */
+    /** Returns the script's arguments and the {@code -script-error} event, sorted because scripts run concurrently. */
     private List<String> callsOfAFailover(RespClient sentinel, RespClient listener, String name) throws IOException {
         listener.call("SUBSCRIBE", "-script-error");
         Path script = Files.writeString(directory.resolve(name), SCRIPT);
@@ -149,7 +149,10 @@ class SentinelScriptsLikeRedisTest {
         assertThat(sentinel.call(all)).as("%s", List.of(words)).isEqualTo("+OK\r\n");
     }
 
-    /** Last of all the old master is found to be down as a replica, and so is another sentinel that was only heard of. */
+    /**
+     * Waits for the last events: {@code +sdown} of the old master as a replica, and of a sentinel known only from a
+     * hello message.
+     */
     private static void awaitLast(RespClient sentinel, Path log, RealRedis master) throws IOException {
         String hello = "127.0.0.1,1," + "a".repeat(40) + ",0,mymaster,127.0.0.1," + master.port() + ",0";
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);

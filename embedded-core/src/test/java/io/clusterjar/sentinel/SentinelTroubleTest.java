@@ -14,7 +14,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a group when more than a master breaks. */
 class SentinelTroubleTest {
     private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
 
@@ -81,18 +80,18 @@ class SentinelTroubleTest {
         assertThat(redis.masterNamed("mymaster")).isEqualTo(master);
     }
 
-    /** As real sentinels do: {@code SentinelEventsLikeRedisTest} has a fail-over that is overtaken. */
+    /** Real sentinels behave the same way; see the "overtaken" case in {@code SentinelEventsLikeRedisTest}. */
     @Test
     void shouldLeaveNoMasterAtAllWhenOneFailOverOvertakesAnother() {
         SentinelNode slow = redis.sentinel(0);
         SentinelNode quick = redis.sentinel(1);
         ClusterNode next = redis.replicas().get(0);
         ClusterNode last = redis.replicas().get(1);
-        master.execute("CONFIG", "SET", "replica-priority", "1"); // the first choice, once it is a replica
+        master.execute("CONFIG", "SET", "replica-priority", "1"); // preferred once it is a replica
         last.execute("CONFIG", "SET", "replica-priority", "0"); // never promoted
-        redis.clock().advance(Duration.ofSeconds(11)); // sentinels ask every 10 s
+        redis.clock().advance(Duration.ofSeconds(11)); // sentinels poll INFO every 10 s
 
-        redis.network().partition(next, last, Cut.BLACKHOLE.on(Plane.REPLICATION)); // takes long to synchronise
+        redis.network().partition(next, last, Cut.BLACKHOLE.on(Plane.REPLICATION)); // stalls the synchronisation
         slow.execute("SENTINEL", "FAILOVER", "mymaster");
         redis.await()
                 .fastForward()
@@ -115,7 +114,7 @@ class SentinelTroubleTest {
     @Test
     void shouldActAgainWhenTiltIsOver() {
         for (SentinelNode sentinel : redis.sentinels()) {
-            sentinel.pause(Duration.ofSeconds(3)); // a timer that comes so late means trouble to them
+            sentinel.pause(Duration.ofSeconds(3)); // a timer this late triggers TILT
         }
         redis.clock().advance(Duration.ofSeconds(4));
         assertThat(redis.sentinels()).allMatch(SentinelNode::isTilted);
@@ -125,7 +124,7 @@ class SentinelTroubleTest {
         assertThat(redis.sentinels())
                 .allMatch(sentinel -> sentinel.masterOf("mymaster").orElseThrow() == master);
 
-        redis.clock().advance(Duration.ofSeconds(10)); // 30 s in all
+        redis.clock().advance(Duration.ofSeconds(10)); // 30 s in total
         assertThat(redis.sentinels()).noneMatch(SentinelNode::isTilted);
         redis.await().fastForward().masterOf("mymaster").isNot(master);
     }

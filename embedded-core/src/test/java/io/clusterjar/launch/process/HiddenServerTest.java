@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("once")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class HiddenServerTest {
-    /** The first time another server takes the port, while this one has not begun yet. */
+    /** On the first run, another server takes the port before this one starts. */
     private static final String LATE = """
             #!/bin/sh
             if mkdir taken 2>/dev/null; then

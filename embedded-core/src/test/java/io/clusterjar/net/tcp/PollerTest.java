@@ -17,7 +17,7 @@ class PollerTest {
             poller.wakeup();
             poller.releasePorts();
 
-            poller.await(0); // without end, unless the wake-up is still there
+            poller.await(0); // blocks for ever if the wake-up was lost
 
             assertThat(poller.handleReady()).isZero();
         } finally {
@@ -25,7 +25,10 @@ class PollerTest {
         }
     }
 
-    /** Who waits sees no changes; a guest may make one between the owner's last look and its wait. */
+    /**
+     * A blocked selector misses new registrations. An in-process caller can register between the loop's last check and
+     * its wait.
+     */
     @Test
     @Timeout(10)
     void shouldNotBeginToWaitWhenSomethingWasRegisteredBefore() {
@@ -43,7 +46,7 @@ class PollerTest {
                 }
             });
 
-            poller.await(0); // without end, unless it is woken
+            poller.await(0); // blocks for ever without a wake-up
 
             assertThat(door.port()).isPositive();
         } finally {

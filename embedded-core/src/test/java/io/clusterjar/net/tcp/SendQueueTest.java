@@ -11,7 +11,7 @@ class SendQueueTest {
     private final SendQueue queue = new SendQueue();
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
-    /** The kernel takes no more than so many bytes. */
+    /** Simulates a socket write that accepts at most {@code maxBytes}. */
     private void send(int mostBytes) {
         ByteBuffer out = ByteBuffer.allocate(mostBytes);
         queue.copyTo(out);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.clusterjar.net.virtual.TcpState.Event;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of one side of a stream, whatever the other side believes. */
 class TcpStateTest {
     @Test
     void shouldBecomeWhatTheTableSaysWhenSomethingHappens() {
@@ -17,7 +16,7 @@ class TcpStateTest {
             }
             table.append('\n');
         }
-        // OPENED, CLOSE, END_SENT, OVER, POWER_LOST
+        // Columns: OPENED, CLOSE, END_SENT, OVER, POWER_LOST
         assertThat(table).hasToString("""
                 CONNECTING OPEN CLOSED CONNECTING CLOSED VANISHED
                 EXPECTED OPEN CLOSED EXPECTED CLOSED VANISHED

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a predixy.conf says, and how it is told what is wrong with it. */
 class PredixyConfigTest {
     private static final String POOL = "ClusterServerPool {\nServers {\n+ 10.0.0.1:7000\n}\n}\n";
 

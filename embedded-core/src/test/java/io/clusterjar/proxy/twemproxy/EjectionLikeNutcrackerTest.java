@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Servers that die, are left out and come back, seen through a real nutcracker and through ours. */
 @Tag("once")
 class EjectionLikeNutcrackerTest {
     private static final int RETRY_MS = 1_500;
@@ -80,7 +79,7 @@ class EjectionLikeNutcrackerTest {
                 ProxySocket theirs = ProxySocket.patient(nutcracker.port(0));
                 ProxySocket own =
                         ProxySocket.patient(ours(values, lines).address().port())) {
-            assertThat(look(own)).hasSize(KEYS.size()).isNotEqualTo(look(theirs)); // the same keys: they count on
+            assertThat(look(own)).hasSize(KEYS.size()).isNotEqualTo(look(theirs)); // both increment the same keys
             servers.get(1).node(0).crash();
 
             List<String> expected = look(theirs);
@@ -89,7 +88,7 @@ class EjectionLikeNutcrackerTest {
             assertThat(errorsOf(look(own))).isEqualTo(errorsOf(look(theirs))).isEmpty();
 
             servers.get(1).node(0).restart();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS + 50)); // real time is what nutcracker goes by
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS + 50)); // nutcracker uses real time
             look(theirs);
             look(own);
             assertThat(servers.get(1).node(0).keyCount()).isPositive();
@@ -122,7 +121,7 @@ class EjectionLikeNutcrackerTest {
             assertThat(look(own))
                     .isEqualTo(expected)
                     .contains("-ERR Invalid argument\\r\\n", "-ERR Connection refused\\r\\n");
-            for (String request : List.of("MGET a", "DEL a b", "MGET a b")) { // the last one ends the connection
+            for (String request : List.of("MGET a", "DEL a b", "MGET a b")) { // the last one closes the connection
                 String bytes = ProxySocket.request(List.of(request.split(" ")));
                 assertThat(own.say(bytes, 1)).as(request).isEqualTo(theirs.say(bytes, 1));
             }
@@ -147,7 +146,7 @@ class EjectionLikeNutcrackerTest {
             assertThat(own.say(all, 4))
                     .isEqualTo(theirs.say(all, 4))
                     .startsWith("-ERR Connection timed out")
-                    .endsWith(" and the end"); // after an MGET
+                    .endsWith(" and the end"); // closed after the MGET
         }
     }
 
@@ -204,7 +203,7 @@ class EjectionLikeNutcrackerTest {
     @Test
     void shouldTellItsStatisticsInNutcrackersForm() {
         Map<String, String> values =
-                Map.of("redis", "true", "redis_db", "1"); // what servers say to SELECT is not counted
+                Map.of("redis", "true", "redis_db", "1"); // replies to SELECT are not counted
         List<String> lines = lines(2);
         try (RealNutcracker nutcracker = RealNutcracker.start(List.of(file(values, lines)))) {
             Nutcracker ours = ours(values, lines);
@@ -218,7 +217,7 @@ class EjectionLikeNutcrackerTest {
                 }
                 String expected = "";
                 String before;
-                do { // it gathers them now and then, and may be in the middle of it
+                do { // nutcracker aggregates statistics periodically, so wait until they are stable
                     before = expected;
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
                     expected = nutcracker.stats();

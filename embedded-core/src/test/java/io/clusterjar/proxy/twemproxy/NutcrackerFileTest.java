@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a nutcracker.yml says, and how it is told what is wrong with it. */
 class NutcrackerFileTest {
     @Test
     void shouldKnowEverythingThatAFileSays() {

@@ -18,17 +18,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Where a key is kept: the same for every hash, distribution and set of weights as with a real nutcracker, before
- * servers that tell who they are. {@code -Dclusterjar.test.keys=100000} says how many keys are asked for each.
+ * Compares key placement with a real nutcracker for every hash, the deterministic distributions and several weights.
+ * {@code -Dclusterjar.test.keys=N} sets the number of keys per combination.
  */
-@Timeout(value = 1, unit = TimeUnit.HOURS) // when more is asked
+@Timeout(value = 1, unit = TimeUnit.HOURS) // allows for a large clusterjar.test.keys
 class PlacementLikeNutcrackerTest {
     private static final int KEYS = Integer.getInteger("clusterjar.test.keys", 500);
     private static final int BATCH = 500;
     private static final List<int[]> WEIGHTS =
             List.of(new int[] {1, 1, 1}, new int[] {1, 2, 5, 1, 30}, new int[] {7, 7}, new int[] {100, 1, 3, 3});
 
-    /** Random bytes, from none on; half of them letters and digits, some with a tag. */
+    /** Returns random keys: half binary, half printable, some with a hash tag. */
     private static byte[][] keys() {
         SeededRandom random = new SeededRandom(1);
         byte[][] keys = new byte[KEYS][];

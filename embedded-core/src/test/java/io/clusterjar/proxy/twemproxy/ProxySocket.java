@@ -11,13 +11,13 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A client that tells what becomes of raw bytes: replies, silence, the end. */
+/** A client that sends raw bytes and reports the outcome: replies, a timeout or a closed connection. */
 final class ProxySocket implements AutoCloseable {
-    /** After that somebody else is answered before it is called silence, for a busy machine may take longer. */
+    /** Read timeout. To allow for machine load, it counts only after a second client has been served. */
     private static final int QUIET_MS = 50;
 
     private static final int PATIENCE_MS = 60_000;
-    /** Of which every server has some. */
+    /** Enough keys to reach every server. */
     private static final int KEYS = 20;
 
     private final int port;
@@ -34,7 +34,7 @@ final class ProxySocket implements AutoCloseable {
         socket = open();
     }
 
-    /** One that waits for each reply, however late it is. */
+    /** Returns a client with a long read timeout. */
     static ProxySocket patient(int port) {
         return new ProxySocket(port, PATIENCE_MS);
     }
@@ -56,7 +56,7 @@ final class ProxySocket implements AutoCloseable {
         return out.toString();
     }
 
-    /** Sends bytes, one char each, in one piece; all that comes back until {@code replies} lines of type have. */
+    /** Sends Latin-1 {@code bytes} in one write, and returns up to {@code replies} replies. */
     String say(String bytes, int replies) {
         ByteArrayOutputStream seen = new ByteArrayOutputStream();
         try {
@@ -128,7 +128,7 @@ final class ProxySocket implements AutoCloseable {
         return read;
     }
 
-    /** Who has asked before has his reply then, if there is one: servers answer in turn, one after the other. */
+    /** Makes a round trip to every server. Servers reply in order, so earlier replies have arrived afterwards. */
     private void askAllServers() {
         try (ProxySocket other = patient(port)) {
             for (int i = 0; i < KEYS; i++) {

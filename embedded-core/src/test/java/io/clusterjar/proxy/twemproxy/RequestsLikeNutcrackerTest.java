@@ -21,14 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The same requests through a real nutcracker and through ours, to databases of the same servers: the same replies, the
- * same silence, the same end. {@code -Dclusterjar.test.requests=100000} says how many random ones; else it goes on for a
- * moment.
+ * Sends the same requests through the embedded proxy and a real nutcracker, each using its own database, and compares
+ * replies, timeouts and disconnects. {@code -Dclusterjar.test.requests=N} sets the number of random requests.
  */
-@Timeout(value = 1, unit = TimeUnit.HOURS) // when more is asked
+@Timeout(value = 1, unit = TimeUnit.HOURS) // allows for a large clusterjar.test.requests
 class RequestsLikeNutcrackerTest {
     private static final int REQUESTS = Integer.getInteger("clusterjar.test.requests", 0);
-    /** Unless it is said how many there are. */
+    /** Duration of the random test if no request count is set. */
     private static final long NANOS_BY_DEFAULT = 1_500_000_000;
 
     private static final List<String> NAMES = List.of(

@@ -15,7 +15,7 @@ class PortChooserTest {
 
     private int next = Address.MAX_PORT;
 
-    /** A system that gives ports one after the other, and has come to those that are too high. */
+    /** Simulates a system that assigns ephemeral ports sequentially, in a range too high for a bus port. */
     private ServerSocketChannel count(String host, int port) {
         if (port != 0) {
             return TcpDoor.bind(host, port);

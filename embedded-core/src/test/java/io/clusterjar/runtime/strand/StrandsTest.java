@@ -157,7 +157,7 @@ class StrandsTest {
                 .hasMessageContaining("clumsy")
                 .hasRootCauseMessage("dropped it");
         assertThat(world.time().nowNs()).isEqualTo(10_000_000);
-        world.advance(Duration.ofSeconds(1)); // it is told once
+        world.advance(Duration.ofSeconds(1)); // the failure is thrown only once
     }
 
     @Test

@@ -8,7 +8,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ciphers by the names and words of OpenSSL. */
 class CipherChoiceTest {
     private final CipherChoice choice = new CipherChoice(new String[] {
         "TLS_AES_256_GCM_SHA384",

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which certificates a node shows beside its own, compared with a real server. */
+/** Compares the certificate chain that a node presents with that of {@code redis-server}. */
 @Tag("once")
 class CredentialsLikeRedisTest {
     @ParameterizedTest
@@ -59,7 +59,7 @@ class CredentialsLikeRedisTest {
     private static List<String> shownAt(int port, SSLContext client) throws IOException {
         List<String> names = new ArrayList<>();
         try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", port)) {
-            for (Certificate each : socket.getSession().getPeerCertificates()) { // shakes hands first
+            for (Certificate each : socket.getSession().getPeerCertificates()) { // getSession() performs the handshake
                 names.add(((X509Certificate) each).getSubjectX500Principal().getName());
             }
         }

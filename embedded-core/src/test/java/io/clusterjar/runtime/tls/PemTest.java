@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Private keys in all the forms that people have. */
 class PemTest {
     private static final String CURVE = "1.2.840.10045.3.1.7";
 
@@ -34,7 +33,7 @@ class PemTest {
     private static PrivateKey key(String algorithm) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
         if (algorithm.equals("EC")) {
-            generator.initialize(new ECGenParameterSpec("secp256r1")); // what is usual has changed since Java 17
+            generator.initialize(new ECGenParameterSpec("secp256r1")); // the default curve has changed since Java 17
         }
         return generator.generateKeyPair().getPrivate();
     }
@@ -63,7 +62,7 @@ class PemTest {
                 .isEqualTo(elliptic.getS());
     }
 
-    /** As {@code openssl pkcs8 -topk8} writes it. */
+    /** The key is in the format of {@code openssl pkcs8 -topk8}. */
     @Test
     void shouldReadAnEncryptedKeyWithItsPassword() throws Exception {
         byte[] encrypted = Base64.getMimeDecoder().decode("""

@@ -32,12 +32,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two ends over a wire that cuts what it carries into pieces of any size. */
+/** Tests two TLS endpoints over a transport that fragments data randomly. */
 class TlsStreamTest {
     private static KeyRing ring;
     private static final Address SOMEWHERE = new Address("localhost", 1);
 
-    /** What is to be done later, in order: elsewhere, and back on the loop. */
+    /** Background tasks and their completion callbacks, in order. */
     private final Deque<Runnable> aside = new ArrayDeque<>();
 
     private final End client = new End();
@@ -74,7 +74,7 @@ class TlsStreamTest {
         aside.add(() -> whenDone.accept(null));
     }
 
-    /** One side's socket, and whoever uses it. */
+    /** One side's socket and its application handler. */
     private static final class End extends DirectStream implements StreamHandler {
         private final ByteArrayOutputStream wire = new ByteArrayOutputStream();
         private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
@@ -85,14 +85,14 @@ class TlsStreamTest {
             super(SOMEWHERE, SOMEWHERE, "client", StreamPlane.CLIENT);
         }
 
-        // the socket
+        // socket side
 
         @Override
         public void write(byte[] bytes, int offset, int length) {
             wire.write(bytes, offset, length);
         }
 
-        // who hears what was decrypted
+        // application side
 
         @Override
         public void onOpen(Stream stream) {
@@ -110,7 +110,7 @@ class TlsStreamTest {
         }
     }
 
-    /** Carries pieces both ways until nothing is left, and does what is aside in between. */
+    /** Transfers random fragments in both directions, interleaved with background tasks, until nothing is pending. */
     private void carry(Random random, StreamHandler toClient, StreamHandler toServer) {
         while (client.wire.size() + server.wire.size() + aside.size() > 0) {
             if (!aside.isEmpty() && random.nextBoolean()) {
@@ -130,7 +130,7 @@ class TlsStreamTest {
         from.wire.reset();
         from.wire.write(bytes, length, bytes.length - length);
         if (to.isOpen()) {
-            byte[] shared = new byte[length + 7]; // as a loop's buffer: it holds other things as well
+            byte[] shared = new byte[length + 7]; // like a loop's shared buffer, it also holds unrelated bytes
             System.arraycopy(bytes, 0, shared, 3, length);
             handler.onData(to, shared, 3, length);
             Arrays.fill(shared, (byte) 0);
@@ -156,7 +156,7 @@ class TlsStreamTest {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         ByteArrayOutputStream answered = new ByteArrayOutputStream();
         for (int round = 0; round < 12; round++) {
-            say(random, connected, said); // the first rounds come before hands are shaken
+            say(random, connected, said); // the first rounds precede the handshake
             say(random, accepted[0], answered);
             if (round > 2) {
                 carry(random, toClient[0], toServer);
@@ -170,10 +170,10 @@ class TlsStreamTest {
         carry(random, toClient[0], toServer);
         assertThat(server.cause).isEqualTo(CloseCause.END_OF_STREAM);
         assertThat(server.isOpen()).isFalse();
-        assertThat(client.cause).isNull(); // who closes hears no more
+        assertThat(client.cause).isNull(); // the closing side gets no callback
     }
 
-    // ---- the end
+    // ---- closing
 
     private static byte[] take(ByteArrayOutputStream wire) {
         byte[] bytes = wire.toByteArray();
@@ -210,7 +210,7 @@ class TlsStreamTest {
             }
         }
 
-        byte[] up = take(client.wire); // the client's certificate, and what it had to say
+        byte[] up = take(client.wire); // the client's certificate and application data
         toServer.onData(server, up, 0, up.length);
         assertThat(aside).isNotEmpty();
         toServer.onClose(server, CloseCause.END_OF_STREAM);
@@ -221,7 +221,7 @@ class TlsStreamTest {
         assertThat(server.cause).isEqualTo(CloseCause.END_OF_STREAM);
     }
 
-    /** As TLS 1.3 has it; before, the engine says nothing more once it has heard of the end. */
+    /** Requires TLS 1.3. With older versions the engine sends nothing after it receives {@code close_notify}. */
     @Test
     void shouldSendRepliesToWhatCameTogetherWithTheEnd() {
         TlsLayer layer = layer("TLSv1.3", TlsSettings.Clients.KNOWN);
@@ -252,7 +252,7 @@ class TlsStreamTest {
         assertThat(server.isOpen()).isFalse();
     }
 
-    /** What the engine's tasks throw, it throws once more on the node's loop. */
+    /** The engine rethrows the failure of a delegated task on the node's loop. */
     @Test
     void shouldEndTheStreamAndNothingElseWhenTheEngineFails() throws GeneralSecurityException {
         SSLEngine engine = engine(() -> {
@@ -269,7 +269,7 @@ class TlsStreamTest {
         assertThat(client.cause).isEqualTo(CloseCause.RESET);
     }
 
-    /** One of a client that believes whoever {@code trust} does not refuse by throwing. */
+    /** Returns a client engine that trusts any server unless {@code trust} throws. */
     private static SSLEngine engine(Runnable trust) throws GeneralSecurityException {
         X509TrustManager manager = new X509TrustManager() {
             @Override
@@ -293,8 +293,8 @@ class TlsStreamTest {
     }
 
     /**
-     * An engine takes new keys after so many bytes ({@code jdk.tls.keyLimits}), as it does when it is asked to shake hands
-     * once more. It says so first, and takes no content meanwhile.
+     * The engine updates its keys after {@code jdk.tls.keyLimits} bytes, and on {@code beginHandshake()}. It sends the
+     * key update first and consumes no application data meanwhile.
      */
     @Test
     void shouldGoOnWhenTheEngineTakesNewKeys() throws Exception {
