@@ -16,7 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of users: what is taken, what is said of what is wrong, and what is written. */
+/**
+ * Compares {@code ACL LOAD} and {@code ACL SAVE} with redis-server: accepted files, error messages and saved content.
+ */
 @BesideRedis
 class AclFileLikeRedisTest {
     private static final String[] FILES = {

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Users and what they may do, as several clients see it: commands about users, refusals and their order among others,
- * rights that change while a client is connected, and the log of denials.
+ * Compares ACL behaviour with redis-server: {@code ACL} commands, the order of rejections, permission changes on live
+ * connections, and {@code ACL LOG}.
  */
 @BesideRedis("--enable-debug-command yes")
 class AclLikeRedisTest {
@@ -48,7 +48,7 @@ class AclLikeRedisTest {
         }
     }
 
-    /** What was seen, but for times, ids and what servers know of clients. */
+    /** Runs a script and returns the replies without times, IDs and client details. */
     private static List<String> play(int port, String script) throws IOException {
         return Conversation.of(port, script).stream()
                 .map(line -> line.replaceAll(
@@ -63,7 +63,7 @@ class AclLikeRedisTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                // users
+                // Users
                 "a acl list; a acl users; a acl whoami; a acl getuser default; a acl getuser nobody; a acl setuser alice; "
                         + "a acl getuser alice; a acl users; a acl list; a acl deluser alice bob alice; a acl users",
                 "a acl setuser alice on >secret #" + HASH + " ~a* %R~r* %W~w* %RW~b &c* +@read -get "
@@ -90,9 +90,9 @@ class AclLikeRedisTest {
                 "a config set acl-pubsub-default allchannels; a acl setuser alice (+get) &x; a acl setuser alice (+get); "
                         + "a acl setuser alice resetchannels; a acl list; a acl setuser alice reset; a acl list; "
                         + "a config set acl-pubsub-default resetchannels; a acl setuser alice reset; a acl list",
-                // commands of Redis that a node does not have
+                // Administrative commands in rules
                 "a acl setuser alice -shutdown +bgrewriteaof -failover +@dangerous -debug +shutdown|nosave; a acl setuser alice +SHUTDOWN|; a acl list",
-                // coming in
+                // Authentication
                 "a acl setuser alice on >x +@all; b auth alice y; b auth alice x; b acl whoami; b auth x; b reset; "
                         + "b acl whoami; b hello 3 auth alice x; b acl whoami; b hello 2 auth alice y; b acl whoami; "
                         + "a acl setuser alice off; b acl whoami; c auth alice x; a acl setuser alice on nopass; "
@@ -103,7 +103,7 @@ class AclLikeRedisTest {
                 "a acl setuser admin on nopass +@all ~* &*; a auth admin x; a acl setuser default >x; b ping; b auth y; "
                         + "b auth x; b ping; a config set requirepass z; c auth x; c auth z; a config get requirepass; "
                         + "a acl list; a config set requirepass ''; d ping; a acl list",
-                // what is refused, and in which order
+                // Order of rejections
                 "a acl setuser alice on nopass +get +multi +exec ~a*; b auth alice x; b get b; b get a; b set a 1; b get; "
                         + "b foo; b foo bar; b config get x; b config foo; b config; b debug sleep 0; b multi; b get b; "
                         + "b get a; b exec; b multi; b get a; b exec; b info; b ping",
@@ -120,7 +120,7 @@ class AclLikeRedisTest {
                         + "b keys *; b object encoding r; b dump w; b sort b store w; b sort w store b",
                 "a acl setuser alice on nopass +@all (~a* +get) (%W~b* +set); b auth alice x; b get a; b get b; b set a 1; "
                         + "b set b 1; b ping",
-                // channels
+                // Channels
                 "a acl setuser alice on nopass +@all &c* &d; b auth alice x; b subscribe c1 x; b subscribe c1 d; "
                         + "b psubscribe c*; b psubscribe c1; b psubscribe d; b unsubscribe x; b punsubscribe d c*; "
                         + "b unsubscribe c1 d; b publish c1 1; b publish x 1; b ssubscribe x; b spublish x 1; b spublish d 1",
@@ -131,7 +131,7 @@ class AclLikeRedisTest {
                 "a acl setuser alice on nopass +@all allchannels; b auth alice x; b subscribe x; c auth alice x; "
                         + "c ssubscribe y; a acl setuser alice resetchannels; a publish x 1; b !end; "
                         + "c !end; a acl setuser alice &y",
-                // rights that change
+                // Permission changes on live connections
                 "a config resetstat; a acl setuser alice on nopass +@all ~*; b auth alice x; b multi; b set k 1; b get k; b set k 2; "
                         + "a acl setuser alice -get; b exec; a get k; b multi; b set k 3; a acl setuser alice resetkeys ~x; "
                         + "b exec; a get k; a info errorstats; a acl log",
@@ -145,25 +145,25 @@ class AclLikeRedisTest {
                 "a acl setuser alice on nopass +@all ~*; b auth alice x; b acl deluser alice; b !end",
                 "a acl setuser alice on nopass +@all ~*; b auth alice x; b client kill user alice; a client kill user bob; "
                         + "c auth alice x; a client kill user alice; b !end; c !end",
-                // scripts
+                // Scripts
                 "a acl setuser alice on nopass +@all -del ~a*; b auth alice x; b eval \"return redis.call('get','b')\" 0; "
                         + "b eval \"return redis.call('get','a')\" 0; b eval \"return redis.call('del','a')\" 0; "
                         + "b eval \"return redis.pcall('get','b')\" 0; b eval \"return redis.call('get',KEYS[1])\" 1 b; "
                         + "b eval \"return {redis.acl_check_cmd('get','b'),redis.acl_check_cmd('get','a')}\" 0; "
                         + "b eval \"return redis.acl_check_cmd('nosuch')\" 0; "
                         + "b eval \"return redis.call('publish','x','y')\" 0; a acl log",
-                // SORT looks at keys that it does not name
+                // SORT reads keys that are not in its arguments
                 "a rpush a 1; a acl setuser alice on nopass +@all ~a*; b auth alice x; b sort a by w*; b sort a get w*; "
                         + "b sort a by nosort; b sort a get \"\\x23\"; b sort a; b sort_ro a by w*; a acl setuser alice %R~*; "
                         + "b sort a by w*; a acl setuser alice resetkeys ~a* (%R~* -@all +sort); b sort a by w* get \"\\x23\"",
-                // the log
+                // ACL LOG
                 "a acl setuser alice on nopass +@all -get ~a* &c; b auth alice x; b get a; b get b; b get a; b set k 1; "
                         + "b set k 2; b mset a 1 k 2; b publish x 1; b auth alice2 x; b multi; b get a; b discard; "
                         + "a acl log; a acl log 1; a acl log 0; a acl log 100; a !resp3; a acl log 2; a acl log reset; "
                         + "a acl log",
                 "a config set acllog-max-len 2; a acl setuser alice on nopass; b auth alice x; b get a; b set a 1; b del a; "
                         + "a acl log; a config set acllog-max-len 1; b lpop a; a acl log",
-                // trying out
+                // ACL DRYRUN
                 "a acl setuser alice +@all -del ~a* &c; a acl dryrun alice get a; a acl dryrun alice get b; "
                         + "a acl dryrun alice del a; a acl dryrun alice publish d 1; a acl dryrun alice get; "
                         + "a acl dryrun alice nosuch; a acl dryrun nobody get a; a acl dryrun alice config get; "
@@ -174,7 +174,7 @@ class AclLikeRedisTest {
         assertThat(play(ours.port(), script)).isEqualTo(play(redis.port(), script));
     }
 
-    /** {@code CONFIG RESETSTAT} leaves them alone. */
+    /** Compares increments, because {@code CONFIG RESETSTAT} does not reset these counters. */
     @Test
     void shouldCountDenials() throws IOException {
         String script = "a acl setuser alice on nopass +get +publish +config|resetstat ~a*; b auth alice x; b get b; "
@@ -209,7 +209,7 @@ class AclLikeRedisTest {
     void shouldEndASubscriberThatTakesItsChannelFromItself() throws IOException {
         String script = "a acl setuser alice on nopass +@all allchannels; b auth alice x; b !resp3; "
                 + "b subscribe x; b acl setuser alice resetchannels; b !end; a acl list";
-        try (RealRedis newer = RealRedis.start(RealServer.REDIS_8_0)) { // 7.2.8 itself ends by this
+        try (RealRedis newer = RealRedis.start(RealServer.REDIS_8_0)) { // This script crashes Redis 7.2.8.
             assertThat(play(ours.port(), script)).isEqualTo(play(newer.port(), script));
         }
     }

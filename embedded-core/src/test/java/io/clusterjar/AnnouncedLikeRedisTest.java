@@ -19,10 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * A node of ours and a real one are a cluster of two, and both are told the same of how they announce themselves. So
- * clients hear the same of both.
- */
+/** Compares the {@code cluster-announce-*} parameters in a cluster of one embedded node and one redis-server. */
 class AnnouncedLikeRedisTest {
     private static final String THEIRS = "{a}"; // slot 15495
     private static final String OURS = "{k2}"; // slot 449
@@ -92,7 +89,7 @@ class AnnouncedLikeRedisTest {
         }
     }
 
-    /** The shards in an order of their own: Redis has none. */
+    /** Returns the shards sorted, because Redis does not define their order. */
     private static List<String> shards(RespClient client) throws IOException {
         byte[] reply = client.call("CLUSTER", "SHARDS").getBytes(StandardCharsets.UTF_8);
         List<String> shards = new ArrayList<>();
@@ -103,7 +100,7 @@ class AnnouncedLikeRedisTest {
         return shards;
     }
 
-    /** The lines of {@code CLUSTER NODES} without what is about who was asked, and when. */
+    /** Returns the lines of {@code CLUSTER NODES} without the {@code myself} flag and the ping times. */
     private static List<String> nodes(RespClient client) throws IOException {
         return client.call("CLUSTER", "NODES")
                 .lines()
@@ -147,7 +144,7 @@ class AnnouncedLikeRedisTest {
         }
     }
 
-    /** Where a node says of itself that it is elsewhere, the other would look for it there, and not find it. */
+    /** Checks only each node's own line, because its peer cannot reach the announced address. */
     @Test
     void shouldShowItselfWhereItSaysItIs() throws IOException {
         for (List<String> wanted : List.of(
@@ -160,7 +157,7 @@ class AnnouncedLikeRedisTest {
         }
     }
 
-    /** What a node says of its own address, without the ports that nobody has announced. */
+    /** Returns the node's own address, with placeholders for ports that are not announced. */
     private static String place(RespClient client) throws IOException {
         String line = client.call("CLUSTER", "NODES")
                 .lines()

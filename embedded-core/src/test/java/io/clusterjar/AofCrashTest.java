@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An application whose JVM is killed at random points while clients write: its nodes start again each time, with what
- * {@code appendfsync} promises of each. {@code -Dclusterjar.test.rounds=1000} does it a thousand times.
+ * Kills a JVM at random points while clients write, and checks that each node restarts with the data that its
+ * {@code appendfsync} policy guarantees. {@code -Dclusterjar.test.rounds=1000} runs more rounds.
  */
 @Timeout(value = 5, unit = TimeUnit.HOURS)
 @Tag("once")
@@ -36,9 +36,9 @@ class AofCrashTest {
     private static final List<String> POLICIES = List.of("always", "everysec", "no");
     private static final int PIPELINE = 16;
     private static final int MAX_WRITES = 2000;
-    /** How many writes a node keeps, so that the thousandth round takes no longer than the first. */
+    /** Limit on retained writes, so that later rounds do not become slower. */
     private static final int MAX_KEPT = 10_000;
-    /** How long {@code everysec} may keep a write to itself: as long as it waits for an fsync, and a turn. */
+    /** Longest time that {@code everysec} can buffer a write: the wait for a running fsync plus one iteration. */
     private static final long WINDOW_MS = 2100;
 
     private static final String PORT = "port ";
@@ -48,10 +48,10 @@ class AofCrashTest {
 
     private final SplittableRandom random = new SplittableRandom(SEED);
 
-    /** When it was written is told by the server; 0 for what was there before. */
+    /** An acknowledged write. {@code atMs} is server time, or 0 for data from earlier rounds. */
     private record Acknowledged(long number, long atMs) {}
 
-    /** The application: a node for each policy, so that all die at once. */
+    /** Runs one node per fsync policy, so that one kill affects all of them. */
     static final class Application {
         private Application() {}
 
@@ -59,7 +59,7 @@ class AofCrashTest {
             for (String fsync : POLICIES) {
                 System.out.println(PORT + start(Path.of(args[0]), fsync).port());
             }
-            System.in.read(); // until it is killed
+            System.in.read(); // Blocks until the JVM is killed.
             System.exit(0);
         }
     }
@@ -110,13 +110,16 @@ class AofCrashTest {
                 }
             }
             if (write == writes) {
-                jvm.destroyForcibly(); // while it is busy with the rest
+                jvm.destroyForcibly(); // The rest of the pipeline is still in progress.
             }
             connected.removeIf(writer -> !writer.read(killed));
         }
     }
 
-    /** A client of one node. Each write has the next number, in a list and, as a transaction, in a counter. */
+    /**
+     * A client of one node. Each write is a transaction that appends the next number to a list and increments a
+     * counter.
+     */
     private final class Writer {
         final Deque<Acknowledged> acknowledged = new ArrayDeque<>();
         private final Socket socket;
@@ -142,7 +145,10 @@ class AofCrashTest {
             }
         }
 
-        /** Reads what one write got; false when there is no more, for the node was {@code killed}. */
+        /**
+         * Reads the replies to one write. Returns false at the end of the stream, which is allowed only if
+         * {@code killed}.
+         */
         boolean read(boolean killed) {
             try {
                 for (int reply = 0; reply < 4; reply++) {
@@ -160,13 +166,13 @@ class AofCrashTest {
         }
     }
 
-    /** Of a transaction that begins with TIME. */
+    /** Returns the time from the reply to a transaction that starts with {@code TIME}. */
     private static long timeOf(byte[] replies) {
         String[] lines = new String(replies, StandardCharsets.ISO_8859_1).split("\r\n");
         return Long.parseLong(lines[3]) * 1000 + Long.parseLong(lines[5]) / 1000;
     }
 
-    /** Looks at what is there, in this JVM; the number of the next write. */
+    /** Reopens the node in this JVM, verifies its data and returns the number of the next write. */
     private long check(String fsync, Deque<Acknowledged> acknowledged, String where) {
         try (EmbeddedRedis redis = start(directory, fsync)) {
             Collection<?> list = (Collection<?>) redis.initialMaster().execute("LRANGE", "list", "0", "-1");
@@ -179,7 +185,7 @@ class AofCrashTest {
                         .as(where)
                         .isEqualTo(Long.toString(number));
             }
-            long lastMs = acknowledged.getLast().atMs; // it was killed after that
+            long lastMs = acknowledged.getLast().atMs; // The kill happened after this time.
             for (Acknowledged one : acknowledged) {
                 boolean promised = !fsync.equals("everysec") || one.atMs == 0 || lastMs - one.atMs > WINDOW_MS;
                 assertThat(one.number < number || !promised)

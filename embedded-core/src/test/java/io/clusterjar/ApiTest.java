@@ -23,9 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The wall around what users see: whoever reads a signature of an exported package finds only what is exported, too.
- */
+/** Checks that public signatures use only exported types, and that public types have a {@code @since} tag. */
 @Tag("once")
 class ApiTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()

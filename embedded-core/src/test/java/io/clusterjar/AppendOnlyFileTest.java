@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What nodes keep that log every change: {@code appendonly yes}. */
 class AppendOnlyFileTest {
     private static final long SEED = 3;
 
@@ -58,7 +57,7 @@ class AppendOnlyFileTest {
         }
     }
 
-    /** As with a real server: what is for replicas only is gone with the next start. */
+    /** As in Redis, a write that is propagated only to replicas is lost at restart. */
     @Test
     void shouldHaveWhatAScriptWantsLogged() {
         try (EmbeddedRedis redis = logging("always").startStepped(SEED)) {
@@ -153,7 +152,7 @@ class AppendOnlyFileTest {
                     assertThat(client.execute("INCR", "key:" + i)).isEqualTo(life + 1L);
                 }
                 cluster.await().replicated();
-                cluster.nodes().forEach(ClusterNode::crash); // none of them ends in order
+                cluster.nodes().forEach(ClusterNode::crash); // No node shuts down cleanly.
             }
         }
     }
@@ -240,7 +239,7 @@ class AppendOnlyFileTest {
             assertThat(after).isLessThan(before / 2);
             assertThat(info(node, "aof_rewrites")).isEqualTo("1");
 
-            for (int i = 0; i < 1000; i++) { // it has grown enough to be rewritten by itself
+            for (int i = 0; i < 1000; i++) { // Triggers an automatic rewrite.
                 node.execute("INCR", "n");
             }
             redis.clock().advance(Duration.ofSeconds(3));
@@ -259,7 +258,8 @@ class AppendOnlyFileTest {
             node.execute("SET", "k", "v");
             try (Fault full = node.disk().full()) {
                 assertThat(full.isActive()).isTrue();
-                assertThat(node.execute("SET", "k", "answered")).isEqualTo("OK"); // found out too late, as in Redis
+                // As in Redis, the error is detected after the reply.
+                assertThat(node.execute("SET", "k", "answered")).isEqualTo("OK");
                 redis.clock().advance(Duration.ofMillis(1));
                 String misconf = "MISCONF Errors writing to the AOF file: No space left on device";
                 assertThatThrownBy(() -> node.execute("SET", "k", "refused")).hasMessageContaining(misconf);
@@ -325,7 +325,7 @@ class AppendOnlyFileTest {
         }
     }
 
-    /** The disk of one node takes its time: who waits for it is whoever has written there, and nobody else. */
+    /** A slow disk delays only the caller that wrote to that node. */
     @Test
     void shouldHoldUpNoOtherNodeWhenItIsAskedFromInside(@TempDir Path directory) {
         try (EmbeddedRedis redis =
@@ -372,7 +372,7 @@ class AppendOnlyFileTest {
         }
     }
 
-    /** The clock stands still, so that nothing else wakes the node. */
+    /** The clock is frozen, so that no timer wakes the node. */
     @Test
     void shouldGoOnWithWhatWasSentBehindAWaitForTheLog() throws IOException {
         try (EmbeddedRedis redis = logging("always").start();

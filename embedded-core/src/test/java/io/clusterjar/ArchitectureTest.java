@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Keeps the house as it was built: no two rooms use each other ({@link RoomsTest} says which uses which), and nothing
- * outside the runtime touches a real clock, thread, source of chance, socket or file. A node that broke one of these
- * could not be replayed from a seed.
+ * Checks that packages have no cycles, and that no code outside the runtime uses a real clock, thread, random source,
+ * socket or file. A node that did could not be replayed from a seed. {@link RoomsTest} checks the allowed package
+ * dependencies.
  */
 @Tag("once")
 class ArchitectureTest {
@@ -37,7 +37,7 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("/test/io/clusterjar/"))
             .importPackages(ROOT);
 
-    /** Everything but the live runtime and the front that a test's own threads call. */
+    /** All classes except the runtime and the API layer, which test threads call. */
     private static final DescribedPredicate<JavaClass> PURE = resideInAPackage(ROOT + "..")
             .and(not(resideInAnyPackage(ROOT, ROOT + ".integration..", ROOT + ".launch..", ROOT + ".runtime..")));
 
@@ -71,8 +71,7 @@ class ArchitectureTest {
     }
 
     /**
-     * The safepoint is the only lock of the front: another one, held by who waits for a safepoint, is a deadlock in
-     * wait.
+     * The safepoint is the API layer's only lock. Holding another lock while waiting for a safepoint could deadlock.
      */
     @Test
     void shouldHoldNoLockWhenInTheFrontOrWhereItIsCarriedOut() {
@@ -137,7 +136,7 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** These may differ in their last bit from processor to processor; a seed's run is the same everywhere. */
+    /** These functions can differ in the last bit between processors, but a seed must give the same run everywhere. */
     @Test
     void shouldCalculateAlikeOnEveryProcessorWhenASimulationDraws() {
         noClasses()
@@ -169,7 +168,7 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** To set up logging is a good part of a cold start. */
+    /** Logging initialisation is a large part of a cold start. */
     @Test
     void shouldSetUpNoLoggingWhenAClassIsLoaded() {
         noClasses()
@@ -185,7 +184,7 @@ class ArchitectureTest {
         fields().that().areStatic().should().beFinal().allowEmptyShould(true).check(CLASSES);
     }
 
-    /** A comparison that stops at the first difference tells by its time how much of a guess is right. */
+    /** A comparison that stops at the first difference leaks the length of the matching prefix through its timing. */
     @Test
     void shouldCompareTheWholeWhenPasswordsAreJudged() {
         noClasses()

@@ -19,7 +19,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.params.SetParams;
 
-/** Waiting for what real clients see, for other threads, and for nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AwaitTest {
     private EmbeddedRedis redis;
@@ -146,7 +145,7 @@ class AwaitTest {
         redis.await().resultOf(end);
     }
 
-    /** Else {@code replicated()} would not wait for it. */
+    /** Otherwise {@code replicated()} would not wait for this replica. */
     @Test
     void shouldKnowWhomAReplicaFollowsThatWasToldAName() {
         redis.node(1).execute("REPLICAOF", "localhost", Integer.toString(redis.port()));

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Builds and where they keep things. */
 class BuildDirectoryTest {
     @ParameterizedTest
     @CsvSource({

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Stands before the bus port of a node, which announces the tap's port in place of its own: whoever talks to the node
- * talks through here, and every packet is kept.
+ * A TCP proxy that records all packets on a node's cluster bus port. The node announces the proxy's port as its bus
+ * port.
  */
 final class BusTap implements AutoCloseable {
     private final ServerSocket door;
@@ -31,7 +31,7 @@ final class BusTap implements AutoCloseable {
         return door.getLocalPort();
     }
 
-    /** Says where the node's bus really is. */
+    /** Sets the node's real bus port. */
     void leadTo(int busPort) {
         target = busPort;
     }
@@ -57,7 +57,7 @@ final class BusTap implements AutoCloseable {
                     start(() -> carry(here, there));
                     start(() -> carry(there, here));
                 } catch (IOException e) {
-                    here.close(); // the node is down
+                    here.close(); // The node is down.
                 }
             }
         } catch (SocketException closed) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a node ends connections: as Redis does, in order, so that a client reads an end and not a reset. */
+/** Checks that a node closes connections gracefully, like Redis: the client reads end-of-stream, not a reset. */
 @BesideRedis
 @Tag("once")
 class ClosingLikeRedisTest {
@@ -83,7 +83,7 @@ class ClosingLikeRedisTest {
         shouldBeTheSame(port -> {
             try (Socket replica = connect(port);
                     Socket killer = connect(port)) {
-                // Not before the snapshot is there: the child that makes it shares the socket, and keeps it open.
+                // Wait for the snapshot first: Redis' child process shares the socket and keeps it open.
                 send(replica, "PSYNC ? -1");
                 String line = "";
                 while (!line.startsWith("$")) {
@@ -154,7 +154,7 @@ class ClosingLikeRedisTest {
         });
     }
 
-    /** On a busy machine who asks for it may have been idle for too long as well. */
+    /** Disables the idle timeout. Retries, because on a busy machine this connection can time out too. */
     private static void allowIdling(int port) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try (Socket next = connect(port)) {
@@ -182,7 +182,7 @@ class ClosingLikeRedisTest {
         });
     }
 
-    // ---- clients that leave
+    // ---- Clients that disconnect
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -190,7 +190,7 @@ class ClosingLikeRedisTest {
         shouldBeTheSame(port -> {
             try (Socket control = connect(port)) {
                 ask(control, "DEL asked behind");
-                ask(control, "CONFIG SET busy-reply-threshold 600000"); // or who asks hears BUSY when it is slow
+                ask(control, "CONFIG SET busy-reply-threshold 600000"); // Avoids BUSY on a slow machine.
                 try (Socket runs = connect(port);
                         Socket asks = connect(port)) {
                     ask(asks, "PING");
@@ -201,7 +201,7 @@ class ClosingLikeRedisTest {
                         asks.setSoLinger(true, 0);
                     }
                 }
-                ask(control, "PING"); // the script is over
+                ask(control, "PING"); // Waits for the script to finish.
                 return ask(control, "EXISTS asked") + ask(control, "EXISTS behind") + " END";
             }
         });
@@ -238,7 +238,7 @@ class ClosingLikeRedisTest {
                     send(client, "SET paused 1");
                 }
                 for (int turns = 0; turns < 5; turns++) {
-                    ask(control, "PING"); // meanwhile it hears of the end
+                    ask(control, "PING"); // Lets the server detect the disconnect.
                 }
                 ask(control, "CLIENT UNPAUSE");
                 return ask(control, "PING") + ask(control, "EXISTS paused") + " END";
@@ -257,7 +257,7 @@ class ClosingLikeRedisTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Sends requests, all at once. */
+    /** Sends the requests in one write. */
     private static void send(Socket socket, String... lines) throws IOException {
         ByteArrayOutputStream requests = new ByteArrayOutputStream();
         for (String line : lines) {
@@ -272,7 +272,7 @@ class ClosingLikeRedisTest {
         socket.getOutputStream().write(requests.toByteArray());
     }
 
-    /** Asks for something that is answered with one line. */
+    /** Sends a request and returns its one-line reply. */
     private static String ask(Socket socket, String line) throws IOException {
         send(socket, line);
         return line(socket);
@@ -290,13 +290,13 @@ class ClosingLikeRedisTest {
         return reply.toString().strip();
     }
 
-    /** How what comes from there ends. */
+    /** Discards all input and returns how the connection ended. */
     private static String endOf(Socket socket) throws IOException {
         InputStream in = socket.getInputStream();
         byte[] some = new byte[65_536];
         try {
             while (in.read(some) >= 0) {
-                // how much of it comes is a matter of buffers
+                // The amount of data depends on buffer sizes.
             }
             return "and END";
         } catch (SocketException e) {
@@ -304,7 +304,7 @@ class ClosingLikeRedisTest {
         }
     }
 
-    /** All that comes from there, and how it ends. */
+    /** Returns all input, followed by how the connection ended. */
     private static String all(Socket socket) throws IOException {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         InputStream in = socket.getInputStream();

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A cluster whose directory is opened again comes back as it was at its end. */
+/** Checks that a cluster restores its last state when its directory is reopened. */
 class ClusterOpenedAgainTest {
     private static final int KEYS = 300;
 
     @TempDir
     private Path directory;
 
-    /** Where the nodes live. */
+    /** Real time or virtual time. */
     enum Life {
         LIVE,
         STEPPED;
@@ -58,7 +58,7 @@ class ClusterOpenedAgainTest {
         }
     }
 
-    /** What must be the same: who is what, owns what, since which epoch, and follows whom. */
+    /** Returns each node's ID, role, slots, epoch and master. */
     private static List<String> roles(EmbeddedCluster cluster) {
         List<String> roles = new ArrayList<>();
         for (ClusterNode node : cluster.nodes()) {

@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a start loads that nobody asked for. */
+/** Checks in a new JVM that TLS is loaded only on demand and needs no JVM flags. */
 class ColdStartTest {
-    /** Starts a cluster, asks it over TCP, and ends. */
+    /** Starts a cluster, pings it over TCP and exits. */
     static final class Program {
         private Program() {}
 
-        /** With {@code tls} as its argument, by TLS. */
+        /** Uses TLS if there is an argument. */
         public static void main(String[] args) throws IOException {
             boolean tls = args.length > 0;
             EmbeddedClusterBuilder builder = EmbeddedCluster.builder().replicas(1);

@@ -19,7 +19,6 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code COMMAND DOCS} word for word. */
 @BesideRedis
 class CommandDocsLikeRedisTest {
     private final EmbeddedRedis embedded;
@@ -76,7 +75,7 @@ class CommandDocsLikeRedisTest {
         return JavaReply.decode(client.call(words).getBytes(StandardCharsets.ISO_8859_1), RedisErrorException::new);
     }
 
-    /** Commands and subcommands by name; in which order a container shows its own, a real server leaves to chance. */
+    /** Returns commands and subcommands by name, because Redis lists subcommands in random order. */
     private static Map<String, Object> flat(Map<?, ?> docs) {
         Map<String, Object> flat = new LinkedHashMap<>();
         docs.forEach((name, said) -> {

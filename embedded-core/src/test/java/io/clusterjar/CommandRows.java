@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The command table of Redis 7.2 as facts, out of a resource: what ours is held against. */
+/**
+ * The command table of Redis 7.2, read from {@code commands.tsv}. Tests compare the node's command metadata with it.
+ */
 final class CommandRows {
-    /** The groups whose commands work on data. */
+    /** The groups of data commands. */
     static final Set<String> DATA_GROUPS =
             Set.of("string", "bitmap", "hash", "list", "set", "sorted_set", "geo", "hyperloglog", "stream", "generic");
 
@@ -25,7 +27,7 @@ final class CommandRows {
     /**
      * One command or subcommand.
      *
-     * @param keySpecs each as {@code idx:1/range(last=0,step=1,limit=0)/RW+INSERT}, the flags in one order
+     * @param keySpecs each in the form {@code idx:1/range(last=0,step=1,limit=0)/RW+INSERT}, with sorted flags
      */
     record Row(
             String name,
@@ -50,7 +52,7 @@ final class CommandRows {
             return name.indexOf('|') >= 0;
         }
 
-        /** Its name as the words of a request. */
+        /** Returns the name as request arguments. */
         List<String> words() {
             return List.of(name.split("\\|"));
         }
@@ -61,7 +63,6 @@ final class CommandRows {
         }
     }
 
-    /** Every command that a server lists. */
     static List<Row> all() {
         List<Row> rows = new ArrayList<>();
         try (InputStream in = CommandRows.class.getResourceAsStream("commands.tsv");
@@ -73,7 +74,6 @@ final class CommandRows {
         return rows;
     }
 
-    /** Those that work on data. */
     static List<Row> ofData() {
         return all().stream().filter(Row::isData).toList();
     }
@@ -105,7 +105,7 @@ final class CommandRows {
                 : Stream.of(text.split(";")).map(CommandRows::keySpec).toList();
     }
 
-    /** A key specification with its flags in order of the alphabet. */
+    /** Returns the key specification with sorted flags. */
     private static String keySpec(String text) {
         int slash = text.lastIndexOf('/');
         return text.substring(0, slash + 1)

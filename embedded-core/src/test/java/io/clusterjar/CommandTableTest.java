@@ -21,10 +21,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What {@code COMMAND} of a node says, held against the command table of Redis 7.2. */
+/** Compares the output of {@code COMMAND} with the command table of Redis 7.2. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CommandTableTest {
-    /** Top-level commands of other groups that are not there yet, with all their subcommands. */
+    /** Unimplemented top-level commands outside the data groups. */
     private static final Set<String> OTHERS_NOT_YET = Set.of();
 
     private EmbeddedRedis redis;
@@ -102,7 +102,7 @@ class CommandTableTest {
         assertThat(topLevel).isEqualTo(expected);
         assertThat(texts(ask("COMMAND", "LIST"))).isEqualTo(infos.keySet());
         client.call("HELLO", "3");
-        assertThat(client.call("COMMAND", "LIST")).startsWith("*"); // not a set
+        assertThat(client.call("COMMAND", "LIST")).startsWith("*"); // An array, not a set.
     }
 
     @Test
@@ -121,7 +121,7 @@ class CommandTableTest {
         softly.assertAll();
     }
 
-    /** What the table says, as text. */
+    /** Formats a row of the reference table. */
     private static String facts(CommandRows.Row row) {
         return text(
                 row.arity(),
@@ -135,7 +135,7 @@ class CommandTableTest {
                 lowerCase(row.docFlags()));
     }
 
-    /** What {@code COMMAND INFO} and {@code COMMAND DOCS} say, as the same text. */
+    /** Formats the output of {@code COMMAND INFO} and {@code COMMAND DOCS} in the same way. */
     private String described(String name, List<?> info) {
         Map<?, ?> docs = documentation(name);
         Object deprecated = docs.get("deprecated_since");

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A JVM with 64 MB in which {@link CrowdedHeapServer} runs: what it is told, and connections to its master. */
+/** Starts and controls {@link CrowdedHeapServer} in a JVM with a 64 MB heap. */
 final class CrowdedHeap implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 180;
 
@@ -31,7 +31,7 @@ final class CrowdedHeap implements AutoCloseable {
         port = Integer.parseInt(answer().replace("port ", ""));
     }
 
-    /** What the JVM says next; what it logs meanwhile is passed over. */
+    /** Returns the JVM's next response, and collects the log lines before it. */
     private String answer() throws IOException {
         logged.setLength(0);
         CompletableFuture<Void> impatience = impatience();
@@ -48,13 +48,13 @@ final class CrowdedHeap implements AutoCloseable {
         throw new AssertionError("the JVM has ended, or hung for " + PATIENCE_SECONDS + " s: " + logged);
     }
 
-    /** Reading from a process cannot be interrupted: one that hangs is ended, so that the test fails. */
+    /** Kills the JVM after the timeout, because a read from a process cannot be interrupted. */
     private CompletableFuture<Void> impatience() {
         return CompletableFuture.runAsync(
                 jvm::destroyForcibly, CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS));
     }
 
-    /** Gives an order, and waits for the answer. */
+    /** Sends a command and waits for the response. */
     String tell(String order) throws IOException {
         OutputStream orders = jvm.getOutputStream();
         orders.write((order + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -62,24 +62,24 @@ final class CrowdedHeap implements AutoCloseable {
         return answer();
     }
 
-    /** Returns what the JVM logged before its last answer. */
+    /** Returns what the JVM logged before its last response. */
     String log() {
         return logged.toString();
     }
 
-    /** A client of the master. */
+    /** Connects a client to the master. */
     RespClient client() throws IOException {
         return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
-    /** A connection to the master. */
+    /** Opens a socket to the master. */
     Socket socket() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(60_000);
         return socket;
     }
 
-    /** Ends it in order; what it should not have said fails the test. */
+    /** Shuts the JVM down. Fails if it exits with an error or has sent an unexpected response. */
     @Override
     public void close() throws IOException {
         jvm.getOutputStream().close();

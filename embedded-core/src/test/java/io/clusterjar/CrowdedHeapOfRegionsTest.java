@@ -2,10 +2,7 @@ package io.clusterjar;
 
 import org.junit.jupiter.api.Tag;
 
-/**
- * The same with the collector that users have: G1 gives memory in regions, of which the last may be gone while there is
- * room in others.
- */
+/** Runs the same tests with G1, which can run out of free regions while other regions still have space. */
 @Tag("slow")
 class CrowdedHeapOfRegionsTest extends CrowdedHeapTest {
     @Override

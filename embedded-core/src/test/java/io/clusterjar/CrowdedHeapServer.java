@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** An application that lives in one JVM with a master and its replica, and does what it is told line by line. */
+/** An application that shares its JVM with a master and a replica, and executes commands from standard input. */
 final class CrowdedHeapServer {
     private static final int CHUNK_BYTES = 256 * 1024;
 
@@ -65,7 +65,7 @@ final class CrowdedHeapServer {
         };
     }
 
-    /** Needs a megabyte now and then, and lets go of it; how often there was none. */
+    /** Allocates 1 MB periodically and returns the number of failed allocations. */
     private int work() {
         int failures = 0;
         while (working.get()) {
@@ -79,7 +79,7 @@ final class CrowdedHeapServer {
         return failures;
     }
 
-    /** What becomes of a cluster that gossips while all memory is taken, so many times. */
+    /** Exhausts the heap repeatedly while a cluster runs, and returns the node states. */
     private static String outlive(int times) {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).start()) {
@@ -88,7 +88,7 @@ final class CrowdedHeapServer {
         }
     }
 
-    /** Takes all the memory that there is, so many times, and gives it back. */
+    /** Exhausts and releases the heap repeatedly. */
     private static String exhaust(int times) {
         int failures = 0;
         while (failures < times) {

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Whatever clients ask for, and whatever the application does to the heap that it shares with the nodes: the nodes live
- * on with their data, and the application has memory. A master and a replica in a JVM with 64 MB.
+ * Runs a master and a replica in a 64 MB JVM. Whatever clients request or the application allocates, the nodes must
+ * keep their data and the application must still be able to allocate.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -33,7 +33,7 @@ class CrowdedHeapTest {
     private CrowdedHeap heap;
     private final List<Socket> sockets = new ArrayList<>();
 
-    /** Which collector the JVM has; it decides what is left of a heap that is nearly full. */
+    /** Returns the garbage collector option, which determines how much of a nearly full heap is usable. */
     String collector() {
         return "-XX:+UseSerialGC";
     }
@@ -76,7 +76,7 @@ class CrowdedHeapTest {
         return socket;
     }
 
-    /** Sends pieces until all are sent or the node closes the connection; whether it did. */
+    /** Sends the data and returns true if the node closed the connection meanwhile. */
     private static boolean isClosedOver(Socket socket, String head, byte[] piece, int times) {
         try {
             OutputStream out = socket.getOutputStream();
@@ -90,7 +90,7 @@ class CrowdedHeapTest {
         }
     }
 
-    // ---- one command
+    // ---- Single commands
 
     @Test
     void shouldTakeNothingForALengthThatIsOnlyClaimed() throws IOException {
@@ -164,7 +164,7 @@ class CrowdedHeapTest {
         }
     }
 
-    // ---- requests that do not end
+    // ---- Unfinished requests
 
     @Test
     void shouldKeepNoRoomForWhatIsOnlyAnnounced() throws IOException {
@@ -197,7 +197,7 @@ class CrowdedHeapTest {
         assertThat(isClosedOver(socket(), "*1000000000\r\n", words, 5_000)).isTrue();
     }
 
-    // ---- replies that nobody reads
+    // ---- Unread replies
 
     @Test
     void shouldCloseWhoDoesNotReadHisReplies() throws IOException {
@@ -224,7 +224,7 @@ class CrowdedHeapTest {
         awaitClients("replica", 1);
     }
 
-    /** Waits until there are so many clients of a type, the one that asks included. */
+    /** Waits until there are {@code count} clients of the type, including this connection. */
     private void awaitClients(String type, int count) throws IOException {
         try (RespClient client = client()) {
             long endNs = System.nanoTime() + 20_000_000_000L;
@@ -236,7 +236,7 @@ class CrowdedHeapTest {
         }
     }
 
-    // ---- the application's own fault
+    // ---- Heap exhausted by the application
 
     @Test
     void shouldOutliveAnApplicationThatTakesAllMemory() throws Exception {
@@ -264,7 +264,7 @@ class CrowdedHeapTest {
                 .isEqualTo("[RUNNING, RUNNING, RUNNING, RUNNING, RUNNING, RUNNING]");
     }
 
-    /** Writes on, over a new connection when one was closed. */
+    /** Writes until stopped, and reconnects when the connection is closed. */
     private void write(String key, AtomicBoolean over, AtomicInteger written) {
         while (!over.get()) {
             try (RespClient client = client()) {

@@ -11,17 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Crash, fail-over, restart, over and over on one cluster: nothing is lost, nothing leaks, no cycle fails. 50 cycles by
- * default, {@code -Dclusterjar.test.cycles=1000} for the whole proof.
+ * Repeats crash, failover and restart on one cluster, and checks for lost data and leaks. Runs 50 cycles by default;
+ * use {@code -Dclusterjar.test.cycles=1000} for a soak test.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class CyclesTest {
     private static final int CYCLES = Integer.getInteger("clusterjar.test.cycles", 50);
 
-    /**
-     * Heap that may be more after all cycles than after the first tenth: backlogs and buffers that breathe, not what
-     * grows.
-     */
+    /** Allowed heap growth after the first tenth of the cycles. Covers fluctuating backlogs and buffers. */
     private static final long LEEWAY_BYTES = 16L << 20;
 
     @Test
@@ -79,7 +76,7 @@ class CyclesTest {
         return runtime.totalMemory() - runtime.freeMemory();
     }
 
-    /** The live threads that carry this deployment's nodes, and whoever else came. */
+    /** Returns the live threads of this deployment. */
     private static Set<String> threads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().contains("cycles"))

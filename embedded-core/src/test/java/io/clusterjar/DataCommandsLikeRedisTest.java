@@ -20,26 +20,24 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Every command on data beside a real server: what is said about it, what is refused, and which of its words are keys.
- */
+/** Compares the metadata, arity errors and key positions of every data command with redis-server. */
 @BesideRedis
 class DataCommandsLikeRedisTest {
     /**
-     * Commands that 7.2, which we are, describes otherwise than the 7.0 that tests may find:
+     * Commands whose metadata differs between Redis 7.0 and 7.2:
      *
      * <ul>
-     *   <li>{@code ZRANK} and {@code ZREVRANK} take {@code WITHSCORE};
-     *   <li>scripts may call {@code WAIT} and all others that block;
-     *   <li>{@code SETNX}, {@code SETEX} and {@code PSETEX} are deprecated: {@code SET} does it.
+     *   <li>{@code ZRANK} and {@code ZREVRANK} accept {@code WITHSCORE};
+     *   <li>scripts can call {@code WAIT};
+     *   <li>{@code SETNX}, {@code SETEX} and {@code PSETEX} are deprecated in favour of {@code SET}.
      * </ul>
      *
-     * <p>Moreover it is left out whether scripts may call a command that blocks. A name alone after
-     * {@code COMMAND GETKEYS} was too little for it. Tips are held against the facts by {@link CommandTableTest}.
+     * <p>The {@code noscript} flag is not compared either, because 7.2 allows blocking commands in scripts.
+     * {@link CommandTableTest} checks the command tips.
      */
     private static final Set<String> CHANGED_SINCE = Set.of("zrank", "zrevrank", "wait", "setnx", "setex", "psetex");
 
-    /** Options that change what is done with keys, or where they are. */
+    /** Requests with options that change key flags or positions. */
     private static final Map<String, List<String>> OPTIONS = Map.of(
             "set", List.of("set k v get", "set k v EX 1 GET NX", "set k get", "set k v nx"),
             "bitfield",
@@ -139,7 +137,7 @@ class DataCommandsLikeRedisTest {
                 .toList();
     }
 
-    /** {@link CommandTableTest} says which should be; an older server does not have all. */
+    /** Returns true if the server has the command. {@link CommandTableTest} checks that a node has all of them. */
     private static boolean known(RespClient client, CommandRows.Row row) {
         return ((List<?>) ask(client, "COMMAND", "INFO", row.name())).get(0) != null;
     }
@@ -153,14 +151,14 @@ class DataCommandsLikeRedisTest {
                 .isEqualTo(RespText.showSorted(theirs.call(words)));
     }
 
-    /** Requests with keys at their places: of the least length, longer ones, and with counts that are wrong. */
+    /** Returns requests of minimal and greater length, and with invalid key counts. */
     private static List<List<String>> lines(CommandRows.Row row) {
         int least = Math.abs(row.arity());
         List<List<String>> lines = new ArrayList<>();
         if (least > 2) {
             lines.add(words(row, least - 1));
         }
-        if (least > 1) { // a name alone is refused by COMMAND GETKEYS itself before 7.2
+        if (least > 1) { // Before 7.2, COMMAND GETKEYS rejects a command without arguments.
             lines.add(words(row, least));
         }
         for (int more = 1; row.arity() < 0 && more <= 4; more++) {
@@ -196,7 +194,7 @@ class DataCommandsLikeRedisTest {
         return longer;
     }
 
-    /** The command's name and words of which each is another, {@code count} in all. */
+    /** Returns the command name, padded with distinct arguments to {@code count} elements. */
     private static List<String> words(CommandRows.Row row, int count) {
         List<String> words = new ArrayList<>(row.words());
         while (words.size() < count) {
@@ -205,7 +203,7 @@ class DataCommandsLikeRedisTest {
         return words;
     }
 
-    /** All that is said but the tips, notes by whether there is one. */
+    /** Returns {@code COMMAND INFO} without tips and without the text of notes. */
     private static String info(CommandRows.Row row, RespClient client) {
         List<Object> info = new ArrayList<>((List<?>) ((List<?>) ask(client, "COMMAND", "INFO", row.name())).get(0));
         info.remove(9);

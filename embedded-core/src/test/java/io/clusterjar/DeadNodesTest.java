@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A node that is dead leaves nothing of its keys in memory, although its place, its clients and its cluster live on.
+ * Checks that a stopped or crashed node can be garbage-collected while its handle, clients and cluster remain in use.
  */
 class DeadNodesTest {
     private static final int LIVES = 10;
@@ -86,12 +86,12 @@ class DeadNodesTest {
             } catch (RedisErrorException e) {
                 return e.getMessage();
             } catch (IllegalStateException e) {
-                asked.countDown(); // it is down yet
+                asked.countDown(); // The node is still down.
             }
         }
     }
 
-    /** No time for anybody to notice, so that what the others still say to one life meets the next. */
+    /** Restarts before any peer notices, so that messages for one incarnation reach the next. */
     @Test
     void shouldLeaveNothingBehindWhenItIsRestartedOften() throws IOException {
         List<WeakReference<Object>> lives = new ArrayList<>();
@@ -118,7 +118,7 @@ class DeadNodesTest {
     }
 
     private static void assertForgotten(List<WeakReference<Object>> lives) {
-        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20); // a thread that waits for a CPU may hold one
+        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20); // A descheduled thread may hold a reference.
         while (lives.stream().anyMatch(life -> life.get() != null) && System.nanoTime() < endNs) {
             System.gc();
         }

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code DEBUG} beside a real server: what is taken, what is refused, and what it does. */
 @BesideRedis("--enable-debug-command yes")
 class DebugLikeRedisTest {
     private final RealRedis redis;
@@ -56,7 +55,7 @@ class DebugLikeRedisTest {
         assertThat(Conversation.of(ours.port(), script)).isEqualTo(Conversation.of(redis.port(), script));
     }
 
-    /** Not beside a real server, which matches ten million texts for it: many seconds on a busy machine. */
+    /** Not compared with redis-server, which matches ten million strings and takes many seconds on a busy machine. */
     @Test
     void shouldPassTheTestOfPatterns() {
         assertThat(ours.node(0).execute("DEBUG", "STRINGMATCH-TEST"))
@@ -104,7 +103,7 @@ class DebugLikeRedisTest {
             cluster.await().converged();
 
             List<ClusterNode> voters = List.of(voter, cluster.node(2));
-            voters.forEach(node -> node.execute("DEBUG", "DROP-CLUSTER-PACKET-FILTER", "5")); // requests for votes
+            voters.forEach(node -> node.execute("DEBUG", "DROP-CLUSTER-PACKET-FILTER", "5")); // FAILOVER_AUTH_REQUEST
             cluster.node(0).crash();
             cluster.clock().advance(Duration.ofMinutes(2));
             assertThat(cluster.node(3).isMaster()).isFalse();

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a builder was told, as a value. */
 class DeploymentSpecTest {
     private static EmbeddedClusterBuilder sixNodes() {
         return EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(2));
@@ -85,7 +84,7 @@ class DeploymentSpecTest {
                 .withMessageContaining("masters=2");
     }
 
-    /** Replication without a cluster in virtual time: no port, no thread, and the same run from the same seed. */
+    /** The same seed must give the same run. */
     @Test
     void shouldReplicateInVirtualTimeWhenStandalone() {
         assertThat(lifeOfAReplica(7)).isEqualTo(lifeOfAReplica(7));

@@ -1,6 +1,6 @@
 package io.clusterjar;
 
-/** A cluster of ours, over TCP. */
+/** An embedded cluster, accessed over TCP. */
 final class EmbeddedTarget extends ErrorTarget {
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().masters(3).replicas(1).start();

@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A cluster of three masters and three replicas that a table is played on. */
+/** A cluster of three masters and three replicas on which {@link ErrorTextsTest} runs its tables. */
 abstract class ErrorTarget implements AutoCloseable {
     static final int NODES = 6;
 
@@ -21,10 +21,10 @@ abstract class ErrorTarget implements AutoCloseable {
 
     abstract void crash(int node);
 
-    /** Waits until {@code node} says {@code cluster_state:fail}. */
+    /** Waits until {@code node} reports {@code cluster_state:fail}. */
     abstract void awaitDown(int node);
 
-    /** The connection of that name, opened when it is first used. */
+    /** Returns the named connection, and opens it on first use. */
     final RespClient client(int node, String name) {
         return clients.computeIfAbsent(name, key -> {
             try {

@@ -9,13 +9,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a cluster of three masters (0, 1, 2) and their replicas (3, 4, 5) answers to orders that it refuses. One table,
- * played on a cluster of ours over TCP, and on one of real servers where there are any: the answers must be those of
- * the table in both.
+ * Checks the error replies of a cluster of three masters (0, 1, 2) and their replicas (3, 4, 5). The same tables run on
+ * an embedded cluster and, if available, on redis-server.
  *
- * <p>A line is a node and a connection to it, a request, and the reply if it matters; {@code !} sends and does not
- * wait, {@code ?} reads what comes then. ID0 and PORT0 stand for what node 0 has. Keys: {@code b} is in slot 3300 of
- * node 0, {@code c} in 7365 of node 1, {@code foo} in 12182 of node 2.
+ * <p>Each line has a node number and connection letter, a request, and optionally the expected reply. {@code !} sends
+ * without waiting, and {@code ?} reads the pending reply. ID0 and PORT0 are the ID and port of node 0. Key {@code b} is
+ * in slot 3300 on node 0, {@code c} in 7365 on node 1, and {@code foo} in 12182 on node 2.
  */
 @Tag("once")
 class ErrorTextsTest {
@@ -219,7 +218,7 @@ class ErrorTextsTest {
         return List.of(REDIRECTS, FORBIDDEN, OPEN_SLOT, ORDERS, DOWN);
     }
 
-    /** The table with the replies that really came. */
+    /** Runs the table and returns it with the actual replies. */
     private static String played(String table, ErrorTarget target) {
         List<String> lines = new ArrayList<>();
         for (String line : table.split("\n")) {

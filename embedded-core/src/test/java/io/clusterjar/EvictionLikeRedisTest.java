@@ -9,7 +9,6 @@ import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What clients are told when memory is used up, beside a real server. */
 @BesideRedis
 class EvictionLikeRedisTest {
     private final RealRedis redis;
@@ -41,7 +40,7 @@ class EvictionLikeRedisTest {
                         + "a get x; a config set maxmemory 0 maxmemory-policy noeviction lazyfree-lazy-eviction no; a set y 1",
                 "a config set maxmemory-policy volatile-ttl; a set x 1; a set y 1 ex 100; a config set maxmemory 1; a get x; "
                         + "a get y; a set k v; a config set maxmemory 0 maxmemory-policy noeviction",
-                // whatever is said, clients have room to say something else
+                // Even the lowest limit leaves clients enough memory to raise it again.
                 "a config set maxmemory-clients 1; a ping; b ping; a config set maxmemory 100kb maxmemory-clients 1%; a ping; "
                         + "b ping; a config set maxmemory 0 maxmemory-clients 0"
             })

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of keys and clients when they take more than {@code maxmemory} and {@code maxmemory-clients} allow. */
+/** Tests key eviction under {@code maxmemory} and client eviction under {@code maxmemory-clients}. */
 @Tag("once")
 @Tag("slow")
 class EvictionTest {
@@ -110,7 +110,7 @@ class EvictionTest {
         try (EmbeddedRedis redis = start(policy)) {
             ClusterNode node = redis.node(0);
             int keys = 0;
-            while (info(node, "evicted_keys") == 0) { // one key in ten is used all the time
+            while (info(node, "evicted_keys") == 0) { // Fill to the limit. Every tenth key is then made hot.
                 for (int i = 0; i < 500; i++) {
                     node.execute("SET", "key:" + keys++, "x".repeat(200));
                 }
@@ -183,7 +183,7 @@ class EvictionTest {
         }
     }
 
-    /** Replicas hear of what a script has written when it has ended, so nothing of it may go before. */
+    /** A script's writes are replicated when it ends, so none of its keys may be evicted earlier. */
     @Test
     void shouldLetAllKeysStayWhileAScriptRuns() throws IOException {
         String script = "for i = 1, 8000 do redis.call('SET', 'key:' .. i, string.rep('x', 1000)) end "
@@ -197,7 +197,7 @@ class EvictionTest {
                 RespClient other = new RespClient(new Socket(InetAddress.getLoopbackAddress(), redis.port()))) {
             runs.send(Bytes.latin1("EVAL"), Bytes.latin1(script), Bytes.latin1("0"));
             CompletableFuture<byte[]> reply = CompletableFuture.supplyAsync(runs::read);
-            while (!reply.isDone()) { // others ask all the while
+            while (!reply.isDone()) { // Other clients keep sending requests.
                 other.call("PING");
             }
             assertThat(Bytes.text(reply.join())).isEqualTo(":8000\r\n");

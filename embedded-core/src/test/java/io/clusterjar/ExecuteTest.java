@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/**
- * Commands that a test gives to a node from inside: the node obeys its rules, and the test needs no client's manners.
- */
+/** Tests {@code ClusterNode.execute}, which obeys the node's rules but needs no connection or authentication. */
 class ExecuteTest {
     private static void refuses(ClusterNode node, String error, String... words) {
         assertThatThrownBy(() -> node.execute(words))

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A deployment on servers that were there before it. Here they are another deployment's, which can do more to them. */
+/**
+ * Tests the {@code EXTERNAL} engine. The servers belong to an embedded deployment, so that the tests can inject faults.
+ */
 class ExternalServersTest {
     private static EmbeddedCluster running;
 
@@ -189,7 +191,7 @@ class ExternalServersTest {
         }
     }
 
-    /** What it has not said yet is not that it is a master, whose keys are to be removed. */
+    /** A node that has not reported its role yet must not be flushed as if it were a master. */
     @Test
     void shouldWaitForAReplicaThatIsBusyWhenTheOthersAreEmptied() {
         running.when(command("INFO").on(running.node(3)).first(3)).delay(Duration.ofMillis(400));

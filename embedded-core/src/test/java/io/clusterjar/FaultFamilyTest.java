@@ -18,7 +18,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever a test breaks is a fault: listed, described, healed alone or with all others. */
+/**
+ * Tests the contract of every {@code Fault}: it is listed, described, and healed individually or by {@code healAll()}.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FaultFamilyTest {
     private EmbeddedCluster cluster;

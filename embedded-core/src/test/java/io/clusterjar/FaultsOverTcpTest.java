@@ -31,7 +31,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.FailoverParams;
 
-/** What a real client sees while its cluster's network and nodes are broken in one way or another. */
+/** Tests how network and node faults appear to a Jedis client. */
 class FaultsOverTcpTest {
     private static final DefaultJedisClientConfig IMPATIENT =
             DefaultJedisClientConfig.builder().timeoutMillis(200).build();
@@ -67,7 +67,7 @@ class FaultsOverTcpTest {
         return new Jedis(node.host(), node.port(), PATIENT);
     }
 
-    // ---- cuts
+    // ---- Partitions
 
     @Test
     void shouldLoseWhatWasAcknowledgedWhenReplicationWasCutAndTheMasterCrashed() {
@@ -76,9 +76,9 @@ class FaultsOverTcpTest {
         try (Jedis jedis = direct(master);
                 Fault cut = cluster.network().isolate(master, Cut.BLACKHOLE.on(Plane.REPLICATION))) {
             assertThat(jedis.set("key", "only on the master")).isEqualTo("OK");
-            assertThat(jedis.waitReplicas(1, 50)).isZero(); // WAIT tells
+            assertThat(jedis.waitReplicas(1, 50)).isZero(); // WAIT reveals the missing replica.
             cluster.clock().advance(Duration.ofSeconds(20));
-            assertThat(cluster.nodes()).noneMatch(node -> node.suspects(master)); // gossip is fine
+            assertThat(cluster.nodes()).noneMatch(node -> node.suspects(master)); // The cluster bus is unaffected.
             assertThat(cluster.masterOf("key")).isSameAs(master);
 
             master.crash();
@@ -153,7 +153,7 @@ class FaultsOverTcpTest {
         assertThat(client.get("key")).isEqualTo("again");
     }
 
-    // ---- nodes
+    // ---- Node faults
 
     @ParameterizedTest
     @EnumSource(CrashMode.class)
@@ -178,7 +178,7 @@ class FaultsOverTcpTest {
         }
     }
 
-    /** Clients ask that when they look for replicas without a cluster or sentinels. */
+    /** Clients use these commands to discover replicas without a cluster or Sentinel. */
     @Test
     void shouldNameTheAddressesOfItsViewToAClientThatAsksForRoles() {
         ClientView view = cluster.clientView("z1");
@@ -254,10 +254,10 @@ class FaultsOverTcpTest {
         master.crash();
         master.restart();
         assertThat(master.id()).isEqualTo(id);
-        assertThat(replicationId()).isNotEqualTo(history); // what it sends now is not what its replica has
+        assertThat(replicationId()).isNotEqualTo(history); // A new ID forces a full resync.
         cluster.await().fastForward().converged();
         assertThat(cluster.masterOf("key")).isSameAs(master);
-        assertThat(client.get("key")).isNull(); // as in Redis: an empty master is what its replica copies
+        assertThat(client.get("key")).isNull(); // As in Redis, the replica copies the empty master.
         assertThat(replica.keyCount()).isZero();
     }
 
@@ -302,7 +302,7 @@ class FaultsOverTcpTest {
         }
     }
 
-    // ---- operators
+    // ---- Manual operations
 
     @ParameterizedTest
     @ValueSource(strings = {"", "FORCE", "TAKEOVER"})
@@ -310,7 +310,7 @@ class FaultsOverTcpTest {
         AtomicBoolean done = new AtomicBoolean();
         AtomicInteger told = new AtomicInteger();
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
-            for (boolean last = false; !last; ) { // the last round begins when the old master takes nothing any more
+            for (boolean last = false; !last; ) { // The last round starts after the old master has been demoted.
                 last = done.get() && told.get() >= 50;
                 client.set("key", "value " + (told.get() + 1));
                 client.set("{key}" + told.get(), "kept");
@@ -332,7 +332,7 @@ class FaultsOverTcpTest {
         cluster.await().converged();
 
         assertThat(client.get("key")).isEqualTo("value " + told.get());
-        if (option.isEmpty()) { // only the default waits for the last byte
+        if (option.isEmpty()) { // Only the default mode waits for the replica to catch up.
             for (int i = 0; i < told.get(); i++) {
                 assertThat(client.get("{key}" + i)).isEqualTo("kept");
             }

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that go from a real server to our nodes and back, with all that is in them. */
+/** Passes RDB files from redis-server to embedded nodes and back. */
 class FilesOfRealServersTest {
     @TempDir
     Path directory;
@@ -24,7 +24,7 @@ class FilesOfRealServersTest {
         return directory.resolve("node-" + node).resolve("dump.rdb");
     }
 
-    /** A file of a real server, and what that said of it. */
+    /** Writes an RDB file with redis-server and returns that server's functions and digest. */
     private String fill() throws IOException {
         Files.createDirectories(file(1).getParent());
         try (RealRedis redis = RealRedis.start(
@@ -55,7 +55,7 @@ class FilesOfRealServersTest {
         return sorted(client.call("FUNCTION", "LIST", "WITHCODE")) + client.call("DEBUG", "DIGEST");
     }
 
-    /** Libraries are listed in no order. */
+    /** Sorts the libraries, because Redis does not define their order. */
     private static String sorted(String functions) {
         String[] libraries = functions.split("(\\*\\d+\r\n)+\\$12\r\nlibrary_name");
         Arrays.sort(libraries);

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A file holds one idea, which seldom needs more than {@link #MAX_LINES}. Where one grows beyond, a second idea has
- * mostly moved in and wants a file of its own; where that is not so, the reason stands here.
+ * Checks that every source file longer than {@link #MAX_LINES} has a reason listed here. A longer file usually has a
+ * second responsibility and should be split.
  */
 @Tag("once")
 class FilesTest {
@@ -80,7 +80,7 @@ class FilesTest {
         }
     }
 
-    @SuppressWarnings("StreamResourceLeak") // who asks closes it
+    @SuppressWarnings("StreamResourceLeak") // The caller closes the stream.
     private static Stream<Path> walk(Path directory) {
         try {
             return Files.walk(directory);

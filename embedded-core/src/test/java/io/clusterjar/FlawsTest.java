@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Each mistake that can be planted in a cluster is found within a stated number of seeds, and a sound cluster passes
- * the same seeds.
+ * Checks that an invariant detects each injected cluster bug within a given number of seeds, and that the same seeds
+ * pass without the bug.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("once")
@@ -38,11 +38,11 @@ class FlawsTest {
     private static final int SHRINKING_RUNS = 300;
 
     /**
-     * How a flaw is hunted.
+     * The simulation that exposes one bug.
      *
-     * @param faults a plan by hand, or null for the standard mix at a fast pace
-     * @param seeds within how many seeds it is found
-     * @param caughtBy the invariant that finds it
+     * @param faults a fault plan, or null for the standard mix at a high rate
+     * @param seeds the number of seeds within which the bug is detected
+     * @param caughtBy the invariant that detects it
      */
     private record Hunt(int masters, int replicas, @Nullable String faults, int seconds, int seeds, String caughtBy) {
         static Hunt mix(int seeds, String caughtBy) {
@@ -64,30 +64,30 @@ class FlawsTest {
                     LossContract.DEFAULT_VALIDITY_FACTOR,
                     Duration.ofSeconds(10),
                     Duration.ZERO,
-                    NODE_TIMEOUT.multipliedBy(2)))); // clocks drift, and disks are slow
+                    NODE_TIMEOUT.multipliedBy(2)))); // Allows for clock drift and slow disks.
             return Simulation.of(flaw == null ? spec : spec.plant(flaw))
                     .faults(source())
                     .workload(new WritesBesideNodes())
                     .invariants(invariants)
                     .duration(Duration.ofSeconds(seconds))
-                    .convergence(Duration.ofSeconds(70)) // longer than any clock is put back
+                    .convergence(Duration.ofSeconds(70)) // Longer than any backward clock jump.
                     .parallelism(2);
         }
     }
 
     private static Hunt hunt(Flaw flaw) {
         return switch (flaw) {
-            // two masters fail at once, and their replicas ask before they hear of each other
+            // Two masters fail together, and their replicas request votes before they learn of each other.
             case VOTES_TWICE -> new Hunt(5, 1, """
                         @500+30000 slow all rest latency=400000 jitter=100000
                         @1000+20000 crash node-1
                         @1000+20000 crash node-2
                         """, 20, 4, "one-vote-per-epoch");
-            // a voter dies after its vote
+            // A voter crashes after voting.
             case FORGETS_ITS_VOTE ->
                 new Hunt(3, 1, "@1000+8000 crash node-1\n@8500+1000 crash node-2", 12, 1, "one-vote-per-epoch");
             case NEEDS_NO_MAJORITY -> Hunt.mix(2, "majority-elects");
-            // a master comes back when the one that replaced it cannot be reached
+            // A master returns while its successor is unreachable.
             case SENDS_NO_UPDATE ->
                 new Hunt(
                         3,
@@ -100,7 +100,7 @@ class FlawsTest {
             case SERVES_IN_A_MINORITY -> Hunt.mix(2, "minority-does-not-serve");
             case EXPIRES_ON_REPLICAS -> Hunt.mix(1, "replica-expires-nothing");
             case KEEPS_ITS_SLOTS -> Hunt.mix(2, "converges");
-            // one replica of a master stands still, then the master dies
+            // One replica falls behind, then its master crashes.
             case IGNORES_ITS_RANK ->
                 new Hunt(
                         3,
@@ -135,7 +135,7 @@ class FlawsTest {
                 .contains(hunt.caughtBy());
     }
 
-    /** What no mistake here breaks first is broken in {@code InvariantsSayNoTest} and below. */
+    /** The remaining invariants are violated in {@code InvariantsSayNoTest} and in the next test. */
     @Test
     void shouldHaveAMistakeForEveryInvariantThatIsNotBrokenByHand() {
         List<String> caught = Arrays.stream(Flaw.values())
@@ -149,10 +149,7 @@ class FlawsTest {
                 .containsExactly("one-winner-per-epoch", "all-agree-at-the-end");
     }
 
-    /**
-     * The first of several invariants that are broken ends a run; so what comes of votes that are given twice is looked
-     * for alone.
-     */
+    /** A run ends at its first violation, so this invariant is checked on its own. */
     @Test
     void shouldFindTwoWinnersOfAnEpochWhenVotersVoteTwice() {
         Hunt hunt = hunt(Flaw.VOTES_TWICE);

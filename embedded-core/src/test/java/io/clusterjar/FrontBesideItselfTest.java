@@ -18,9 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Everything that the front offers, called at random by several threads at once, beside pauses that run out and a
- * deployment that is closed under their hands: whatever is refused, nothing hangs.
- * {@code -Dclusterjar.test.rounds=1000} plays more rounds, {@code -Dclusterjar.test.seed} others.
+ * Calls the public API at random from several threads while pauses expire and the deployment is closed. Calls may be
+ * rejected, but none may hang. {@code -Dclusterjar.test.rounds} and {@code -Dclusterjar.test.seed} vary the run.
  */
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 @Tag("slow")
@@ -29,7 +28,7 @@ class FrontBesideItselfTest {
     private static final long SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final int THREADS = 4;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
-    /** A thread that is refused everything ends: the deployment is closed. */
+    /** A thread stops after this many calls on the closed deployment. */
     private static final int MAX_REFUSALS_ON_END = 3;
 
     private interface Call {
@@ -109,7 +108,7 @@ class FrontBesideItselfTest {
             try {
                 CALLS.get(random.nextInt(CALLS.size())).make(cluster, random);
             } catch (ClusterjarException e) {
-                refusals += cluster.launcher().isClosed() ? 1 : 0; // closed, down, nobody's: all that is in order
+                refusals += cluster.launcher().isClosed() ? 1 : 0; // Expected: closed, down or unassigned.
             } catch (RuntimeException | Error e) {
                 surprises.add(e);
                 return;
@@ -120,7 +119,7 @@ class FrontBesideItselfTest {
         }
     }
 
-    // ---- the calls
+    // ---- API calls
 
     private static ClusterNode node(EmbeddedCluster cluster, SplittableRandom random) {
         return cluster.node(random.nextInt(cluster.nodes().size()));
@@ -130,7 +129,7 @@ class FrontBesideItselfTest {
         return Duration.ofNanos(1 + random.nextLong(4_000_000));
     }
 
-    /** Holds for a while, or is left behind. */
+    /** Closes the fault in three of four cases, and otherwise leaves it active. */
     private static void use(Fault fault, SplittableRandom random) {
         assertThat(fault.description()).isNotEmpty();
         if (random.nextInt(4) > 0) {

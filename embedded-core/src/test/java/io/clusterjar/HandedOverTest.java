@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** {@code FAILOVER} and {@code SHUTDOWN}: a master leaves in order, and no write is lost. */
+/** Tests the {@code FAILOVER} command, which must not lose a write. */
 class HandedOverTest {
     private static EmbeddedRedis start(int replicas) {
         EmbeddedRedis redis = EmbeddedRedis.builder().replicas(replicas).start();

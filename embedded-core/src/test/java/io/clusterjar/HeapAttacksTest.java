@@ -20,27 +20,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What clients do to a JVM with 64 MB on purpose, or because their programmer did not think of it: it is served, made to
- * wait or refused; others are answered all the while, and the application has memory. With
- * {@code -Dclusterjar.test.keys=1000000} collections and pipelines are as long as they can be, and others are answered
- * within a second.
+ * Sends memory-hungry requests to nodes in a 64 MB JVM. Each must be served, delayed or rejected, while other clients
+ * get replies and the application can allocate. With {@code -Dclusterjar.test.keys=1000000}, collections and pipelines
+ * have their maximum size and other clients must get a reply within one second.
  */
 @Timeout(600)
 @Tag("slow")
 class HeapAttacksTest {
-    /** Elements of large collections, and requests of long pipelines. */
+    /** Size of large collections and long pipelines. */
     private static final int MANY = Integer.getInteger("clusterjar.test.keys", 20_000);
-    /** What a busy machine takes for a short test is no delay of ours. */
+    /** Generous in the short run, to tolerate a busy machine. */
     private static final long PATIENCE_MS = MANY < 1_000_000 ? 30_000 : 1_000;
 
     private static final int AT_ONCE = 1000;
-    /** Elements of collections that many ask for in ways that take long by themselves, as sorting does. */
+    /** Size of the collections that many clients read with expensive commands such as {@code SORT}. */
     private static final int TEXTS = 2000;
 
     private static final int CLIENTS = 50;
     private static final String OOM = "-OOM";
 
-    /** Of a list of long strings, a set, a sorted set, a hash and a stream. */
+    /** Requests with large replies. */
     private static final List<String> LONG_REPLIES = List.of(
             "LRANGE list 0 -1",
             "SORT list ALPHA",
@@ -103,7 +102,7 @@ class HeapAttacksTest {
         }
     }
 
-    /** Others are answered at once, while replies are on their way and after. */
+    /** Runs the attack and checks that another client and the application are unaffected. */
     private void outlive(CrowdedHeap heap, String name, Attack attack) throws IOException {
         try (RespClient client = heap.client();
                 RespClient other = heap.client()) {
@@ -144,7 +143,7 @@ class HeapAttacksTest {
         assertThat(client.call("LLEN", "k")).startsWith(":").isNotEqualTo(":0\r\n");
     }
 
-    /** Its end makes room at once for scripts that want little. */
+    /** The memory of an aborted script must be available to the next script immediately. */
     private static void fillScript(CrowdedHeap heap, RespClient client) {
         String script = "local t = {} while true do t[#t + 1] = string.rep('x', 1e5) end";
         assertThat(client.call("EVAL", script, "0")).startsWith("-ERR not enough memory");
@@ -221,7 +220,7 @@ class HeapAttacksTest {
         String[] words(int i);
     }
 
-    /** Adds many elements, or as many as there is memory for. */
+    /** Adds {@code count} elements, or as many as fit. */
     private static void fill(RespClient client, int count, String command, String key, Element element) {
         String reply = ":";
         for (int from = 0; from < count && reply.startsWith(":"); from += AT_ONCE) {

@@ -11,7 +11,6 @@ import java.net.Socket;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code HELP} of containers, line by line. */
 @BesideRedis("--cluster-enabled yes --enable-debug-command yes")
 class HelpLikeRedisTest {
     private final RealRedis redis;

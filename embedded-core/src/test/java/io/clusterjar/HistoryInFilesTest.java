@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A file tells what history its data have, so that a node that comes back need not get everything anew. */
+/** Checks that RDB and AOF files store the replication ID and offset, so that a restarted node can resync partially. */
 class HistoryInFilesTest {
     private EmbeddedCluster cluster;
     private ClusterNode master;
@@ -67,7 +67,7 @@ class HistoryInFilesTest {
     @Test
     void shouldGoOnWithItsMasterWhenAReplicaWasStoppedInOrder() {
         isStoppedAndGoesOn();
-        isStoppedAndGoesOn(); // nor does it forget what it went on with
+        isStoppedAndGoesOn(); // The ID and offset also survive a second restart.
     }
 
     @Test
@@ -76,7 +76,7 @@ class HistoryInFilesTest {
         start("yes");
         isStoppedAndGoesOn();
         isStoppedAndGoesOn();
-        replica.crash(); // what the log said of its end is no longer its end
+        replica.crash(); // The offset stored at the last shutdown is now stale.
         master.execute("INCR", "n");
         replica.restart();
         isReplicated();
@@ -94,7 +94,7 @@ class HistoryInFilesTest {
         assertThat(stat(master, "sync_partial_ok")).isEqualTo("1");
     }
 
-    /** Only its master knows whether the time of a key has come. */
+    /** Only the master decides whether a key has expired. */
     @Test
     void shouldHaveAKeyThatStaysWhenAReplicaComesBackAfterItsFirstTime() {
         master.execute("SET", "s", "v", "PX", "5000");
@@ -123,7 +123,7 @@ class HistoryInFilesTest {
     void shouldKeepItsReplicasWhenAMasterComesBackWithAllItHad() {
         master.execute("SAVE");
         master.crash();
-        cluster.clock().advance(Duration.ofSeconds(1)); // a key's time is over meanwhile
+        cluster.clock().advance(Duration.ofSeconds(1)); // A key expires meanwhile.
         master.restart();
         isReplicated();
         assertThat(stat(master, "sync_full")).isEqualTo("0");

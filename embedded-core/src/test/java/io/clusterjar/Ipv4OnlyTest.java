@@ -10,9 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A JVM without IPv6, as in many a container: what leads there is out of reach, and nothing else. */
+/** Checks that in a JVM without IPv6, as in many containers, IPv6 addresses fail without affecting the node. */
 class Ipv4OnlyTest {
-    /** Names addresses of IPv6 wherever a node takes any. */
+    /** Uses an IPv6 address in the commands that accept one. */
     static final class Program {
         private Program() {}
 

@@ -23,7 +23,6 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.Transaction;
 
-/** What is written down of what real clients ask. */
 class JournalTest {
     private static final String KEY = "cart:42";
 
@@ -287,8 +286,8 @@ class JournalTest {
     void shouldCostNothingAfterAResetWhenNobodyHoldsItAnyMore() {
         ExchangeLog log = new ExchangeLog();
         cluster.launcher().requests().begin(log, new Object());
-        cluster.faults(); // the nodes hold what they did last
-        Allocated.inUseBytes(); // so that what is garbage goes
+        cluster.faults(); // Replaces the last safepoint action, which the nodes still reference.
+        Allocated.inUseBytes(); // Forces a garbage collection.
         cluster.reset();
         try (Journal journal = cluster.journal();
                 LocalClient client = cluster.client()) {

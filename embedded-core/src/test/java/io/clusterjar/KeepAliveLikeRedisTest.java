@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** {@code tcp-keepalive}: the kernel asks clients that are silent whether they are still there. */
+/** Compares the kernel's keep-alive timer under {@code tcp-keepalive} with redis-server. */
 @BesideRedis("--tcp-keepalive 300")
 @EnabledOnOs(OS.LINUX)
 class KeepAliveLikeRedisTest {
-    /** How Linux shows the timer of a connection that is kept alive. */
+    /** The timer type that {@code /proc/net/tcp} shows for keep-alive. */
     private static final String KEEP_ALIVE = "02";
 
     private final RealRedis redis;
@@ -39,7 +39,7 @@ class KeepAliveLikeRedisTest {
     private static String timerOfASilentClient(int port) throws IOException {
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), port);
                 RespClient next = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
-            next.call("PING"); // the first was taken before
+            next.call("PING"); // Ensures that the first connection has been accepted.
             for (String family : new String[] {"tcp", "tcp6"}) {
                 for (String line : Files.readAllLines(Path.of("/proc/net", family))) {
                     String[] fields = line.strip().split(" +");
@@ -56,7 +56,7 @@ class KeepAliveLikeRedisTest {
         return address.endsWith(String.format(":%04X", port));
     }
 
-    /** What it is, and when it falls due, in hundredths of a second. */
+    /** Formats a timer, given as its type and remaining time in hundredths of a second. */
     private static String timer(String[] parts) {
         long seconds = Math.round(Long.parseLong(parts[1], 16) / 1000.0) * 10;
         return parts[0].equals(KEEP_ALIVE) ? "asked after " + seconds + " s" : "never asked";

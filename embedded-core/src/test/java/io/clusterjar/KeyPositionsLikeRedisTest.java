@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Every shape of key specification, and every rule of a command's own, finds the keys that a real Redis names. */
+/** Compares {@code COMMAND GETKEYS} with redis-server for every kind of key specification and custom key finder. */
 @BesideRedis
 class KeyPositionsLikeRedisTest {
     private static final String[] REQUESTS = {

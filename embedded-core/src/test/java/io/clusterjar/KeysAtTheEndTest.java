@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("once")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
 class KeysAtTheEndTest {
-    /** A node with keys that nobody closes. */
+    /** Starts a TLS node and never closes it. */
     static final class Serving {
         private Serving() {}
 

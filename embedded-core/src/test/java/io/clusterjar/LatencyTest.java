@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Latencies in virtual time, where they are exact. */
+/** Tests the {@code LATENCY} commands in virtual time, where the samples are exact. */
 class LatencyTest {
     @Test
     void shouldDrawLatencies() {

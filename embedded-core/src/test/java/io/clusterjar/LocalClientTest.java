@@ -204,7 +204,9 @@ class LocalClientTest {
         }
     }
 
-    /** {@code WAIT} is about what its own connection wrote: on another it would confirm what no replica has. */
+    /**
+     * {@code WAIT} covers only its own connection's writes. On another connection it would confirm unreplicated data.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"WAIT 1 100", "waitaof 0 1 100"})
     void shouldWaitForReplicasOnlyWhereItHasWritten(String line) {
@@ -335,7 +337,7 @@ class LocalClientTest {
                 LocalClient alice = redis.client("alice", "pw");
                 LocalClient stranger = redis.client("alice", "wrong")) {
             redis.initialMaster().execute("SET", "a", "1");
-            pauseAll(redis); // AUTH has to wait as well
+            pauseAll(redis); // The pause also delays AUTH.
             assertThat(holder.get("a")).isEqualTo("1");
             pauseAll(redis);
             assertThat(alice.get("a")).isEqualTo("1");

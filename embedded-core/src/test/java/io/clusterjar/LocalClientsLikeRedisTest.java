@@ -14,7 +14,7 @@ import java.net.Socket;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients of the same machine, by either version of the protocol: how they are named, and what only they may. */
+/** Compares the address format and {@code local} privileges of IPv4 and IPv6 loopback clients with redis-server. */
 @BesideRedis("--enable-debug-command local --enable-protected-configs local")
 class LocalClientsLikeRedisTest {
     private final RealRedis redis;

@@ -9,10 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Full synchronisations that take a while: what is written meanwhile, and what becomes of them when the link does not
- * last.
- */
+/** Tests slow full resyncs with concurrent writes and link failures. */
 class LongSynchronisationTest {
     private EmbeddedRedis redis;
     private ClusterNode master;
@@ -24,7 +21,7 @@ class LongSynchronisationTest {
         master = redis.initialMaster();
         replica = redis.nodes().get(1);
         replica.execute("REPLICAOF", "NO", "ONE");
-        redis.clock().advance(Duration.ofMillis(10)); // the master sees that it has lost its replica
+        redis.clock().advance(Duration.ofMillis(10)); // Lets the master detect the disconnect.
         replica.execute("FLUSHALL");
         replica.execute("DEBUG", "CHANGE-REPL-ID");
         SplittableRandom random = new SplittableRandom(1);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** {@code MEMORY STATS}: the same fields in the same order, and kinds of numbers. */
+/** Compares the names, order and types of the {@code MEMORY STATS} fields with redis-server. */
 @BesideRedis
 class MemoryStatsLikeRedisTest {
     private final RealRedis redis;

@@ -10,10 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * A master is replaced while one of its keys is on its way to another: a node of Redis does nothing else until the
- * target has answered.
- */
+/** Tests failovers during a pending {@code MIGRATE}. In Redis, the source blocks until the target replies. */
 class MigrateAndRolesTest {
     private final EmbeddedCluster cluster = EmbeddedCluster.builder()
             .masters(3)
@@ -40,7 +37,7 @@ class MigrateAndRolesTest {
         client.await(migrate(client, "{k}before"));
         cut = cluster.network()
                 .partition(target, source, Cut.HOLD.on(Plane.CLIENT).oneWay());
-        migrated = migrate(client, "k"); // it arrives, but the answer does not
+        migrated = migrate(client, "k"); // The key arrives, but the reply is held.
         cluster.clock().advance(Duration.ofMillis(100));
     }
 
@@ -85,7 +82,7 @@ class MigrateAndRolesTest {
         assertThat(source.execute("DEBUG", "DIGEST")).isEqualTo(replica.execute("DEBUG", "DIGEST"));
     }
 
-    /** While clients are paused nothing expires, but a slot that is lost takes all its keys with it. */
+    /** No key expires during {@code CLIENT PAUSE}, but a lost slot must still be emptied. */
     @Test
     void shouldDeleteExpiredKeysAsWellWhenASlotIsLostInAPause() {
         ClusterNode loser = cluster.masters().stream()

@@ -19,16 +19,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Three nodes of ours and three real servers, which {@code redis-cli --cluster create} has made one cluster: three
- * masters, of both kinds, with a replica each.
+ * A cluster of three embedded nodes and three redis-server processes, formed by {@code redis-cli --cluster create}. It
+ * has three masters, of both kinds, with one replica each.
  */
 final class MixedCluster implements AutoCloseable {
-    /** While all wait for what the nodes find out; it also says how often they talk. */
+    /** Used while waiting for failure detection or gossip. It also determines the ping interval. */
     private static final Duration NODE_TIMEOUT = Duration.ofMillis(1000);
-    /** Else, so that nobody seems dead who only had to wait on a busy machine. */
+    /** Used at other times, so that a busy machine causes no false failures. */
     private static final Duration LONG_NODE_TIMEOUT = Duration.ofSeconds(20);
 
-    /** At first, so that they have time to meet. */
+    /** Used at the start, to leave time for handshakes. */
     private static final Duration FIRST_NODE_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -39,7 +39,7 @@ final class MixedCluster implements AutoCloseable {
     private final List<RealRedis> theirs = new ArrayList<>();
     private final List<BusTap> taps = new ArrayList<>();
 
-    /** A node of either kind. */
+    /** An embedded node or a redis-server process. */
     interface Peer {
         int port();
 
@@ -59,7 +59,7 @@ final class MixedCluster implements AutoCloseable {
             return body(call("CLUSTER", "MYID"));
         }
 
-        /** Its own line of {@code CLUSTER NODES}. */
+        /** Returns the fields of the node's own line in {@code CLUSTER NODES}. */
         default List<String> itself() {
             return call("CLUSTER", "NODES")
                     .lines()
@@ -156,7 +156,7 @@ final class MixedCluster implements AutoCloseable {
         awaitWhole();
     }
 
-    /** Runs a verb of {@code redis-cli --cluster}, which must succeed. */
+    /** Runs a {@code redis-cli --cluster} subcommand, which must succeed. */
     String cli(String... words) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(RedisCli.binary(), "--cluster"));
         line.addAll(List.of(words));
@@ -177,7 +177,10 @@ final class MixedCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until all six say that all is well and agree who owns what, and each master has a replica in sync. */
+    /**
+     * Waits until all nodes report {@code cluster_state:ok} and agree on slot owners, and each master has an online
+     * replica.
+     */
     void awaitWhole() {
         nodeTimeout(NODE_TIMEOUT, peer -> true);
         ours.await().atMost(PATIENCE).untilAsserted(() -> {
@@ -196,7 +199,7 @@ final class MixedCluster implements AutoCloseable {
         nodeTimeout(LONG_NODE_TIMEOUT, peer -> true);
     }
 
-    /** Who has which slots, whoever tells it. */
+    /** Returns the slot owners in a form that is comparable between nodes. */
     private static String owners(String nodes) {
         return nodes.lines()
                 .map(line -> line.split(" "))
@@ -210,7 +213,7 @@ final class MixedCluster implements AutoCloseable {
                 .collect(Collectors.joining());
     }
 
-    /** Waits until all that live have three masters again, and serve. */
+    /** Waits until all surviving nodes see three masters and report {@code cluster_state:ok}. */
     void awaitSuccessorOf(Peer dead) {
         nodeTimeout(NODE_TIMEOUT, peer -> peer != dead);
         ours.await().atMost(PATIENCE).until("another master serves", () -> peers.stream()
@@ -239,7 +242,7 @@ final class MixedCluster implements AutoCloseable {
         return peers.stream().filter(Peer::isMaster).toList();
     }
 
-    /** Waits until the replicas of every master have all that it was told. */
+    /** Writes one key per master and waits until its replica acknowledges it. */
     void awaitReplicated(String... keyOfEach) {
         for (String key : keyOfEach) {
             ask(client -> {
@@ -249,7 +252,7 @@ final class MixedCluster implements AutoCloseable {
         }
     }
 
-    /** Asks one after the other until one does not send it elsewhere. */
+    /** Runs the request on each master until one does not redirect, and expects one replica's acknowledgement. */
     private void ask(java.util.function.Function<RespClient, String> question) {
         for (Peer peer : masters()) {
             try (RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), peer.port()))) {
@@ -267,7 +270,7 @@ final class MixedCluster implements AutoCloseable {
         throw new AssertionError("nobody takes the key");
     }
 
-    /** All packets that went to the real servers and came from them. */
+    /** Returns all packets recorded on the bus ports of the redis-server processes. */
     Stream<byte[]> packets() {
         return taps.stream().flatMap(tap -> tap.packets().stream());
     }

@@ -23,7 +23,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
-/** Nodes of ours and real servers are one cluster: they vote for each other, follow each other, and lose nothing. */
+/** Tests failover, replication and resharding in one cluster of embedded nodes and redis-server processes. */
 @Tag("once")
 class MixedClusterTest {
     private static final int KEYS = 100;
@@ -40,7 +40,7 @@ class MixedClusterTest {
                 .build();
     }
 
-    /** One key of each slot range that a master of three has. */
+    /** Returns one key in each master's slot range. */
     private static String[] keyOfEach(MixedCluster cluster) {
         List<String> keys = new ArrayList<>();
         for (Peer master : cluster.masters()) {
@@ -63,7 +63,7 @@ class MixedClusterTest {
             names = {"REDIS_7_0", "VALKEY_8_1"})
     void shouldLoseNothingWhenEachMasterCrashesAndSlotsMoveBothWays(RealServer server) throws Exception {
         RealRedis.require(server);
-        RedisCli.binary(); // or there is nothing to ask with
+        RedisCli.binary(); // Skips the test if redis-cli is missing.
         try (MixedCluster cluster = MixedCluster.start(server);
                 RedisClusterClient jedis = client(cluster)) {
             List<Peer> masters = cluster.masters();
@@ -117,7 +117,7 @@ class MixedClusterTest {
         cluster.awaitWhole();
     }
 
-    /** What real servers and ours said to each other meanwhile: our codec reads all, and writes the same bytes. */
+    /** Checks that every recorded bus packet decodes, and encodes to the same bytes. */
     private static void readBack(MixedCluster cluster) {
         Set<BusType> seen = EnumSet.noneOf(BusType.class);
         cluster.packets().forEach(bytes -> {

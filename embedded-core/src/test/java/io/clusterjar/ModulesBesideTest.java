@@ -17,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Keeps the modules that stand on this one at its front door, and free of static state. It reads their sources, so that
- * what is behind the front cannot move without notice: their classes are built later.
+ * Checks that dependent modules use only the public API and have no mutable static state. It reads their sources,
+ * because their classes are built later.
  */
 class ModulesBesideTest {
     private static final String ROOT = "io.clusterjar";
 
-    /** The rooms that users and extensions may enter. */
+    /** The packages that users and extensions may use. */
     private static final Set<String> FRONT = Stream.concat(
                     PublicTypes.PACKAGES.stream(), Stream.of(ROOT + ".integration"))
             .map(room -> room.substring(ROOT.length()))
@@ -56,7 +56,7 @@ class ModulesBesideTest {
         return lines;
     }
 
-    /** The rooms that a module has itself. */
+    /** Returns the packages that the module declares. */
     private static Set<String> own(List<Line> lines) {
         Set<String> rooms = new TreeSet<>();
         for (Line line : lines) {

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 
 /**
- * A user's program against the built classes, as a module and on the class path, compiled and run by every JDK that is
- * installed. It uses each of the packages that are exported, and no flag.
+ * Compiles and runs a user program on the module path and on the class path, with every installed JDK. The program uses
+ * every exported package and no JVM flag.
  */
 @Tag("once")
 @Tag("slow")
@@ -92,7 +92,7 @@ class ModulesTest {
         return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 
-    /** Packs the classes as the build does. */
+    /** Packs the classes into a JAR, as the build does. */
     @BeforeEach
     void pack() throws Exception {
         Path classes = home(EmbeddedCluster.class);
@@ -103,7 +103,7 @@ class ModulesTest {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 add(packed, classes.relativize(file).toString(), file);
             }
-            if (!Files.exists(classes.resolve("module-info.class"))) { // compiled by something else than the build
+            if (!Files.exists(classes.resolve("module-info.class"))) { // The classes were not compiled by Maven.
                 Path source = Path.of("src", "main", "java", "module-info.java");
                 Path descriptor = directory.resolve("descriptor");
                 String own = System.getProperty("java.home");

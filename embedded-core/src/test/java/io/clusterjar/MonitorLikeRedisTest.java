@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What others are shown of a client's requests, in {@code MONITOR} and in the slow log: when, how often, and without
- * its secrets.
+ * Compares {@code MONITOR} and {@code SLOWLOG} with redis-server: which commands appear, when, and how secrets are
+ * redacted.
  */
 @BesideRedis("--enable-debug-command yes")
 class MonitorLikeRedisTest {
@@ -35,7 +35,7 @@ class MonitorLikeRedisTest {
         assertThat(play(ours.port(), script)).isEqualTo(play(redis.port(), script));
     }
 
-    /** What was seen, but for times, ports, and what the conversation itself asks. */
+    /** Runs a script and returns its output without times, ports and the script runner's own pings. */
     private static List<String> play(int port, String script) throws IOException {
         return Conversation.of(port, script).stream()
                 .map(line -> line.replaceAll("\\+\\d{10}\\.\\d{6} \\[(\\d+) 127.0.0.1:\\d+]", "+[$1]")
@@ -46,29 +46,29 @@ class MonitorLikeRedisTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                // when it is called, and once
+                // Blocking commands appear once, when they are called
                 "a blpop ml 0; b lpush ml 1; a get x",
                 "a blpop ml 0; b client unblock #a; a get x",
                 "a blmove ml nl left right 0; c blpop nl 0; b rpush ml 1 2",
                 "a wait 5 0; b client unblock #a; b get x",
                 "b multi; b set k 1; b blpop no 0; b exec",
-                // in which database
+                // Database numbers
                 "b select 3; b get x; b reset; b get x",
                 "b select 3; b multi; b select 4; b set k 1; b exec; b move k 5; b swapdb 3 4; b get k",
-                // whose commands are refused
+                // Rejected commands
                 "b nosuch; b get; b set k; b get k; b lpush k; b set k v; b lpush k 1",
-                // what is not shown
+                // Hidden commands and escaping
                 "b config get maxclients; b client list id 1; b client getname; b slowlog reset; b debug sleep 0; "
                         + "b quit",
                 "b set k \"a\\r\\n\\t\\x00\\xffb\"; b get k",
-                // a transaction is over, though it was refused; one that would run elsewhere is not the matter here
+                // A rejected EXEC ends the transaction
                 "b multi; b set k 1; a config set min-replicas-to-write 1; b exec; a config set min-replicas-to-write 0; b exec",
                 "b multi; b set k 1; b exec x; b exec",
-                // who looks on is treated as a replica
+                // A monitor is treated as a replica
                 "m get k; m set k 1; m ping; m monitor; m eval \"return 1\" 0; m multi; m get k; m exec; m select 1; m dbsize; "
                         + "m client getname; m watch k; a set k 2; m reset; m get k",
                 "r !replica; r monitor; a set k 1",
-                // secrets
+                // Secrets
                 "b auth secret; b auth name secret; b auth a b c; b hello 2 auth name secret; "
                         + "b hello 2 setname x auth nobody secret; b hello 2 setname x foo auth a b; b auth \"\"",
                 "b multi; b auth secret; b exec",

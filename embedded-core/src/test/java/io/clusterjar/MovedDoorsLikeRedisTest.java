@@ -15,8 +15,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * {@code CONFIG SET port} and {@code bind} move a node's doors, or refuse and leave everything as it was: as real
- * servers do.
+ * Compares {@code CONFIG SET port} and {@code bind} with redis-server. They either move the listeners or change
+ * nothing.
  */
 @BesideRedis
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs 127.0.0.2")
@@ -70,7 +70,7 @@ class MovedDoorsLikeRedisTest {
         }
     }
 
-    /** One connection that stays while doors move; what it is told, and whether others come in. */
+    /** Runs the steps on one connection, and returns the replies and the results of new connection attempts. */
     private static String play(int first) throws IOException {
         StringBuilder shown = new StringBuilder();
         int free;

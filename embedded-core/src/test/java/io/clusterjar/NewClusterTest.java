@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cluster that has just been made is in the state of one that has lived for a while. */
+/** Checks that a new cluster starts in the steady state of a long-running one. */
 class NewClusterTest {
     private static final int NODES = 30;
     private static final Duration HALF_TIMEOUT = Duration.ofMillis(7_500);
@@ -43,7 +43,7 @@ class NewClusterTest {
                 perSecond.add(now - before);
                 before = now;
             }
-            // If all had greeted each other at once, all would ping all in one second of each seven or eight.
+            // After simultaneous handshakes, all nodes would ping each other in the same second, every 7.5 seconds.
             assertThat(Collections.max(perSecond)).isLessThan(NODES * (NODES - 1L));
             assertThat(perSecond).allMatch(packets -> packets >= NODES);
         }

@@ -37,7 +37,7 @@ class NodeDiskTest {
         }
     }
 
-    /** As when it is told over the network: it cannot go on with what it could not write down. */
+    /** As with a network client, the node must stop if it cannot persist its cluster state. */
     @Test
     void shouldStopWhenItCannotWriteWhatItIsToldFromInside() {
         try (EmbeddedCluster cluster = sixNodes().startStepped(1);
@@ -55,7 +55,7 @@ class NodeDiskTest {
         }
     }
 
-    /** The others write down what has changed nevertheless. */
+    /** The other nodes still persist the change. */
     @Test
     void shouldStopAloneWhenItCannotWriteThatASlotHasMoved() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).startStepped(1)) {
@@ -188,7 +188,7 @@ class NodeDiskTest {
         }
     }
 
-    /** As with the file that Redis keeps of a synchronisation. */
+    /** Like Redis, the replica keeps the RDB file of a full resync. */
     @ParameterizedTest
     @ValueSource(strings = {"3600 1", ""})
     void shouldHaveWhatCameFromItsMasterWhenBothWereKilled(String save) {
@@ -217,7 +217,7 @@ class NodeDiskTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().directory(directory).start()) {
             ClusterNode node = redis.initialMaster();
             node.execute("SET", "k", "v".repeat(1_000_000));
-            redis.clock().freeze(); // it is saved at once, however slow the disk is
+            redis.clock().freeze(); // The save takes no cluster time, however slow the disk is.
             node.execute("BGSAVE");
             redis.clock().advance(Duration.ofHours(1));
             assertThat(persistence(node))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What embedded nodes print with the JVM's default logging configuration. */
+/** Checks the log output of embedded nodes under the JVM's default logging configuration. */
 @Isolated
 class NodeWarningsTest {
     private final Logger logger = Logger.getLogger("io.clusterjar");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes join a cluster that serves, and leave it. */
+/** Tests adding nodes to a running cluster and removing them. */
 @Tag("once")
 class NodesComeAndGoTest {
     private static final int KEYS = 300;
@@ -46,7 +46,7 @@ class NodesComeAndGoTest {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(1).startStepped(1)) {
             ClusterNode master = cluster.node(0);
             ClusterNode first = cluster.addMaster();
-            first.execute("CLUSTER", "REPLICATE", master.id()); // as an operator does, who has to wait for a ping
+            first.execute("CLUSTER", "REPLICATE", master.id()); // The manual way, which has to wait for a ping.
             cluster.await().until("it follows", () -> first.isLinkedTo(master));
 
             Instant began = cluster.clock().now();
@@ -126,12 +126,12 @@ class NodesComeAndGoTest {
             AtomicBoolean gone = new AtomicBoolean();
             CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
                 while (!gone.get()) {
-                    fill(cluster); // so all replies of its wait for its disk, nearly always
+                    fill(cluster); // Keeps replies waiting for fsync almost all the time.
                 }
             });
             cluster.removeNode(leaver);
             gone.set(true);
-            writing.exceptionally(lost -> null).join(); // the node may have taken the last reply along
+            writing.exceptionally(lost -> null).join(); // The last reply may be lost with the node.
             cluster.await().converged();
             check(cluster);
         }
@@ -160,7 +160,7 @@ class NodesComeAndGoTest {
     @Test
     void shouldKeepWhatANewReplicaTakesOverByForce() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(3).startStepped(1)) {
-            ClusterNode old = cluster.node(2); // no epoch is higher than its own
+            ClusterNode old = cluster.node(2); // It has the highest epoch.
             ClusterNode replica = cluster.addReplica(old);
             replica.execute("CLUSTER", "FAILOVER", "TAKEOVER");
             assertThat(String.valueOf(replica.execute("CLUSTER", "INFO"))).contains("cluster_my_epoch:4\r\n");
@@ -188,7 +188,7 @@ class NodesComeAndGoTest {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).startStepped(1)) {
             cluster.network().isolate(cluster.node(0));
-            cluster.clock().advance(Duration.ofSeconds(40)); // its replica has taken its place
+            cluster.clock().advance(Duration.ofSeconds(40)); // Its replica is promoted meanwhile.
             ClusterNode replica = cluster.addReplica(cluster.node(1));
             assertThat(String.valueOf(replica.execute("CLUSTER", "INFO"))).contains("cluster_state:ok");
         }

@@ -43,8 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Whoever passes null where nothing says that it may be is told which parameter it was, by every public method and
- * constructor.
+ * Checks that every public method and constructor rejects null for a non-nullable parameter, and names the parameter.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("once")
@@ -53,7 +52,7 @@ class NullsTest {
             EmbeddedCluster.builder().masters(1).replicas(1).startStepped(1);
     private final EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1);
 
-    /** What methods are called on, and what they are given beside the null. */
+    /** Receivers and non-null arguments, by type. */
     private final Map<Class<?>, Object> things = new HashMap<>(Map.ofEntries(
             Map.entry(String.class, "x"),
             Map.entry(Duration.class, Duration.ofMillis(1)),
@@ -116,7 +115,8 @@ class NullsTest {
         int tried = 0;
         for (Class<?> type : PublicTypes.all()) {
             for (Executable call : PublicTypes.calls(type)) {
-                Object target = type.isSealed() && type.isInterface() ? null : things.get(type); // runs ask those
+                // Only simulations call the methods of sealed interfaces.
+                Object target = type.isSealed() && type.isInterface() ? null : things.get(type);
                 boolean needsTarget = call instanceof Method && !Modifier.isStatic(call.getModifiers());
                 for (int i = 0; i < call.getParameterCount(); i++) {
                     if (mayBeNull(call, i) || (needsTarget && target == null)) {
@@ -155,7 +155,7 @@ class NullsTest {
         return element.isAnnotationPresent(Nullable.class);
     }
 
-    /** What is said when parameter {@code which} is null and all others are not. */
+    /** Calls with parameter {@code which} set to null, and returns the error message. */
     private String say(Executable call, @Nullable Object target, int which) {
         Object[] arguments =
                 Arrays.stream(call.getParameters()).map(this::thing).toArray();
@@ -178,7 +178,7 @@ class NullsTest {
     }
 
     /**
-     * The JVM's own messages name variables, too, but say "Cannot invoke ... because ... is null": that is nobody's
+     * Returns the message, unless it is the JVM's own "Cannot invoke ...", which also names variables but is not a
      * check.
      */
     private static String mentions(Throwable thrown) {

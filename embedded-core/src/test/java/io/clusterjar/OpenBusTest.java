@@ -19,7 +19,7 @@ class OpenBusTest {
         return node.port() + Address.BUS_PORT_OFFSET;
     }
 
-    /** Makes nodes a cluster as an operator does: addresses, slots, and who follows whom. */
+    /** Joins the nodes with {@code CLUSTER MEET}. */
     private static void join(ClusterNode first, ClusterNode... others) {
         for (ClusterNode other : others) {
             assertThat(other.execute("CLUSTER", "MEET", first.host(), "" + first.port()))
@@ -31,7 +31,7 @@ class OpenBusTest {
     void shouldListenOnNoBusPortUnlessAsked() throws IOException {
         try (EmbeddedCluster closed = EmbeddedCluster.builder().start();
                 EmbeddedCluster open = EmbeddedCluster.builder().openBus().start()) {
-            // a stranger may listen on the port of one of them, not of all
+            // An unrelated process may use one of these ports, but not all.
             assertThat(closed.nodes()).anySatisfy(node -> Ports.assertFree(bus(node)));
             for (ClusterNode node : open.nodes()) {
                 new Socket(InetAddress.getLoopbackAddress(), bus(node)).close();

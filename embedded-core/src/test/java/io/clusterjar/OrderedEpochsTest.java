@@ -12,7 +12,9 @@ import io.clusterjar.simulation.plan.FaultPlan;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Losses that come of an epoch that an operator gave to a replaced master are excused, and no others. */
+/**
+ * Checks that lost writes are excused if an operator's action gave a replaced master a higher epoch, and not otherwise.
+ */
 class OrderedEpochsTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -25,8 +27,8 @@ class OrderedEpochsTest {
     }
 
     /**
-     * The slot comes to node-2 when it has been replaced and has not heard of that: with the slot it takes an epoch,
-     * and everything back.
+     * Node-2 receives the slot before it learns that it was replaced. It bumps its epoch and thereby regains all its
+     * slots.
      */
     @Test
     void shouldExcuseWhatIsLostWhenAReplacedMasterGetsASlot() {
@@ -38,7 +40,7 @@ class OrderedEpochsTest {
         assertThat(simulation.runSeed(123).violation()).isEmpty();
     }
 
-    /** The same master took an epoch by order, but long before it was replaced: that does not help it. */
+    /** The epoch bump happened long before the master was replaced, so it does not excuse the loss. */
     @Test
     void shouldFindWhatIsLostWhenNobodyTellsAReplacedMasterThatOnceGotASlot() {
         String faults = """

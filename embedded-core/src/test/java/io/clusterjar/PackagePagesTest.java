@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
-/** The first examples that the pages of the exported packages show, word for word. */
+/** Runs the examples in the Javadoc of the exported packages, and checks that the Javadoc matches them. */
 @Tag("once")
 class PackagePagesTest {
     private static final String BEGIN = " * <pre>{@code";
@@ -96,7 +96,7 @@ class PackagePagesTest {
                 .contains(words(String.join("\n", example).replaceAll("(?m)^ \\*", "")));
     }
 
-    /** Whoever formats the one may break its lines elsewhere than in the other. */
+    /** Removes whitespace, because the Javadoc and the test may wrap lines differently. */
     private static String words(String text) {
         return text.replaceAll("\\s+", "");
     }

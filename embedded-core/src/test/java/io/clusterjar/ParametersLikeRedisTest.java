@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code CONFIG SET} says and does. */
 @BesideRedis
 class ParametersLikeRedisTest {
     private static RespClient connect(EmbeddedRedis ours) throws IOException {
@@ -47,7 +46,8 @@ class ParametersLikeRedisTest {
         try (RespClient real = redis.connect();
                 RespClient own = connect(ours)) {
             long difference = idleSeconds(own) - idleSeconds(real);
-            for (int again = 0; again < 3 && Math.abs(difference) > 5; again++) { // a minute may have ended between
+            // The LFU minute may have changed between the calls.
+            for (int again = 0; again < 3 && Math.abs(difference) > 5; again++) {
                 difference = idleSeconds(own) - idleSeconds(real);
             }
             assertThat(difference).isBetween(-5L, 5L);

@@ -26,7 +26,7 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** What is planned for requests while much else goes on: on several loops, within long scripts, with many clients. */
+/** Tests request faults with several event loops, long scripts and concurrent clients. */
 class PlannedRequestsAmongOthersTest {
     private static final String KEY = "cart:42";
 
@@ -56,7 +56,7 @@ class PlannedRequestsAmongOthersTest {
                             client.incr(own);
                             done.incrementAndGet();
                         } catch (JedisException e) {
-                            assertThat(e).isNotNull(); // it goes on as soon as somebody answers
+                            assertThat(e).isNotNull(); // Expected during a fault; the loop retries.
                         }
                     }
                 }));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a client of one node sees of what a test has planned for its requests: over TCP, and in virtual time. */
+/** Tests request faults as one node's client sees them: over TCP, over TLS and in virtual time. */
 abstract class PlannedRequestsTest {
     private static final String KEY = "cart:42";
     private static final String OK = "+OK\r\n";
@@ -112,7 +112,7 @@ abstract class PlannedRequestsTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    // ---- replies
+    // ---- Replies
 
     @Test
     void shouldAnswerTheNthWithAnError() {
@@ -171,7 +171,7 @@ abstract class PlannedRequestsTest {
         assertThat(client.call(manyKeys)).isEqualTo("-ERR a late word\r\n");
     }
 
-    // ---- time
+    // ---- Delays
 
     @Test
     void shouldLetOnlyThatClientWaitWhenARequestIsDelayed() throws IOException {
@@ -190,7 +190,7 @@ abstract class PlannedRequestsTest {
         assertThat(new String(client.read(), StandardCharsets.ISO_8859_1)).isEqualTo("+PONG\r\n");
     }
 
-    /** As one does whose own time-out is shorter: it never learns that it was done. */
+    /** Models a client with a shorter timeout, which never learns that the command ran. */
     @Test
     void shouldRunADelayedRequestWhoseClientHasGivenUp() throws IOException {
         cluster.when(command("INCR").key(KEY)).delay(Duration.ofMinutes(1));
@@ -236,10 +236,10 @@ abstract class PlannedRequestsTest {
                 .hasMessage("command=CONFIG GETT is not a known command; did you mean CONFIG GET?");
         cluster.when(command("HEXPIRE", "XACKDEL", "config get", "ft.search"))
                 .answerOk()
-                .close(); // newer, known, of a module
+                .close(); // Two newer commands, a known subcommand and a module command.
     }
 
-    // ---- ends of connections
+    // ---- Dropped connections
 
     @Test
     void shouldHaveDoneTheWriteWhenItsReplyIsLost() {
@@ -286,7 +286,7 @@ abstract class PlannedRequestsTest {
         dies("PING");
     }
 
-    // ---- ends of nodes
+    // ---- Crashes
 
     @Test
     void shouldLoseTheWriteWhenTheNodeDiesBeforeItsReplication() {
@@ -348,7 +348,7 @@ abstract class PlannedRequestsTest {
         assertThat(client(master).call("SET", KEY, "book")).isEqualTo(OK);
     }
 
-    // ---- what the test does
+    // ---- Custom actions
 
     @Test
     void shouldLoseAnAcknowledgedWriteWhenTheTestCutsItsReplication() {
@@ -402,7 +402,7 @@ abstract class PlannedRequestsTest {
         assertThat(other.call("INCR", KEY)).startsWith("-LOADING ");
     }
 
-    // ---- transactions and scripts
+    // ---- Transactions and scripts
 
     @Test
     void shouldAbortTheTransactionWhenACommandIsAnsweredWithAnError() {
@@ -479,7 +479,7 @@ abstract class PlannedRequestsTest {
         assertThat(master.keyCount()).isZero();
     }
 
-    // ---- a fault like all others
+    // ---- Fault lifecycle
 
     @Test
     void shouldBeAFaultOfTheNetworkUntilThatIsHealed() {

@@ -7,18 +7,17 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** Looks at ports of the loopback interface. */
+/** Helpers for TCP ports on the loopback interface. */
 final class Ports {
     private Ports() {}
 
-    /** Fails unless somebody else could listen on each of {@code ports} now. */
+    /** Fails unless each of {@code ports} can be bound now. */
     static void assertFree(int... ports) {
         for (int port : ports) {
             assertThatCode(() -> listen(port).close()).as("port " + port).doesNotThrowAnyException();
         }
     }
 
-    /** Listens on a port, as a stranger would. */
     static ServerSocket listen(int port) throws java.io.IOException {
         ServerSocket socket = new ServerSocket();
         socket.setReuseAddress(true);
@@ -26,9 +25,9 @@ final class Ports {
         return socket;
     }
 
-    /** The first of {@code count} ports in a row that are free now, and whose bus ports exist. */
+    /** Returns the first of {@code count} consecutive free ports whose bus ports are in range. */
     static int freeRow(int count) throws java.io.IOException {
-        int begin = 20_100 + (int) (ProcessHandle.current().pid() % 1000) * 10; // another JVM may look as well
+        int begin = 20_100 + (int) (ProcessHandle.current().pid() % 1000) * 10; // Avoids collisions with other JVMs.
         for (int first = begin; first + count < Address.MAX_PORT + 1 - Address.BUS_PORT_OFFSET; first += count) {
             if (isFree(first, count)) {
                 return first;

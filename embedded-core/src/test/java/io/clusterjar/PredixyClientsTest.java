@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Clients of a predixy who are in the midst of something: a transaction, channels, a command that waits. */
+/** Tests predixy clients with connection state: transactions, subscriptions and blocking commands. */
 class PredixyClientsTest {
     private static final String OK = "+OK\r\n";
     private static final String LOST = "-ERR server connection close\r\n";
@@ -184,7 +184,7 @@ class PredixyClientsTest {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().startStepped(1)) {
             ProxyNode proxy = redis.proxy(Predixy.defaults().and("ClientTimeout 2"));
             try (LocalClient client = proxy.client()) {
-                client.execute("SELECT", "1"); // another connection would be in the first one again
+                client.execute("SELECT", "1"); // A new connection would use database 0.
                 client.set("k", "v");
                 assertThat(client.execute("BLPOP", "list", "5")).isNull();
                 redis.clock().advance(Duration.ofMillis(1500));
@@ -222,7 +222,7 @@ class PredixyClientsTest {
         }
     }
 
-    /** The keys that SCAN finds from {@code cursor} on. */
+    /** Returns the keys that {@code SCAN} finds from {@code cursor} on. */
     private static Set<Object> scan(LocalClient client, String cursor) {
         Set<Object> found = new HashSet<>();
         String next = cursor;
@@ -240,7 +240,7 @@ class PredixyClientsTest {
         try (EmbeddedCluster cluster =
                         EmbeddedCluster.builder().masters(2).replicas(1).startStepped(1);
                 LocalClient client = cluster.proxy(Predixy.defaults()).client()) {
-            cluster.clock().advance(Duration.ofSeconds(2)); // it has asked who is there
+            cluster.clock().advance(Duration.ofSeconds(2)); // Lets the proxy discover the topology.
             for (int i = 0; i < 200; i++) {
                 client.set("k" + i, "v");
             }

@@ -57,7 +57,8 @@ class ProcessUsersTest {
     @Test
     void shouldControlServersWhenAnAclFileTurnsTheDefaultUserOff() throws IOException {
         String users = "user default off\nuser " + COPIER;
-        Path file = Files.createTempFile(Path.of(""), "users", ".acl"); // aclfile names a file of the working directory
+        // The aclfile name is relative to the working directory.
+        Path file = Files.createTempFile(Path.of(""), "users", ".acl");
         try {
             Files.writeString(file, users);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Proxies that are begun anew when sentinels have named another master, as agents do it that write their files. */
+/** Tests proxies that are recreated after a Sentinel failover, as by agents that rewrite proxy configuration files. */
 class ProxiesBehindSentinelsTest {
     @Test
     void shouldFindKeysWhereTheyWereWhenOpenedAfterAFailOver() {

@@ -32,7 +32,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Proxies beside the nodes of a deployment: real clients before them, faults between them and what is behind. */
+/** Tests proxies with real clients, and with faults between a proxy and its servers. */
 class ProxiesTest {
     private static final String FILE = """
             alpha:
@@ -50,7 +50,7 @@ class ProxiesTest {
     @Test
     void shouldKeepKeysWhereTheFileOfProductionKeepsThem() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().masters(3).start()) {
-            redis.clock().freeze(); // nobody is left out for being late
+            redis.clock().freeze(); // Prevents ejection because of a timeout.
             ProxyNode proxy = redis.proxy(Twemproxy.config(FILE.replace("10.1.2.3:22121", "0.0.0.0:0")));
             int port = proxy.port();
             try (Jedis jedis = new Jedis(proxy.host(), port)) {
@@ -90,7 +90,7 @@ class ProxiesTest {
                             .isThrownBy(() -> client.get(lost))
                             .withMessage("ERR Connection timed out");
                     assertThat(cut.isActive()).isTrue();
-                    assertThat(client.get(lost)).isNull(); // another server has the key now
+                    assertThat(client.get(lost)).isNull(); // The key now maps to another server.
                     assertThat(beside.get(lost)).isEqualTo("v");
                 }
                 redis.clock().advance(Duration.ofSeconds(31));
@@ -99,7 +99,7 @@ class ProxiesTest {
         }
     }
 
-    /** As docs/guides/proxies.md tells them to. */
+    /** Configures the clients as docs/guides/proxies.md describes. */
     @Test
     void shouldServeClientsThatDoNotGreetATwemproxy() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder().start()) {
@@ -155,7 +155,8 @@ class ProxiesTest {
                     client.set(key, "v");
                 }
                 redis.node(1).crash();
-                redis.clock().advance(Duration.ofMillis(laterMs)); // it may hear of it before the reset or behind
+                // The proxy may detect the crash before or after the reset.
+                redis.clock().advance(Duration.ofMillis(laterMs));
 
                 redis.reset();
 
@@ -175,7 +176,7 @@ class ProxiesTest {
                     client.set("k", "v");
                     redis.network().partition(proxy, redis.node(0));
                     assertThatIllegalStateException()
-                            .isThrownBy(() -> client.set("old", "v")); // no answer for a minute
+                            .isThrownBy(() -> client.set("old", "v")); // No reply within a minute.
                 }
 
                 redis.reset();
@@ -185,7 +186,7 @@ class ProxiesTest {
                     client.set("new", "v");
                 }
                 assertThat(Duration.between(begin, redis.clock().now())).isLessThan(Duration.ofSeconds(1));
-                redis.clock().advance(Duration.ofMinutes(5)); // TCP has sent again what it has to
+                redis.clock().advance(Duration.ofMinutes(5)); // Allows for TCP retransmissions.
                 assertThat(redis.node(0).keyCount()).isEqualTo(1);
             }
         }
@@ -213,7 +214,7 @@ class ProxiesTest {
             cluster.addMaster();
             cluster.rebalance();
             ProxyNode behind = cluster.proxy(Predixy.defaults());
-            cluster.clock().advance(Duration.ofSeconds(3)); // they have heard of it
+            cluster.clock().advance(Duration.ofSeconds(3)); // Lets the proxies discover the new node.
 
             cluster.reset();
 
@@ -231,7 +232,8 @@ class ProxiesTest {
                         found.addAll((List<?>) reply.get(1));
                     } while (!cursor.equals("0"));
                     assertThat(found).hasSize(50);
-                    assertThat(client.execute("SCRIPT", "LOAD", "return 1")).isInstanceOf(String.class); // asks all
+                    // Sent to all masters.
+                    assertThat(client.execute("SCRIPT", "LOAD", "return 1")).isInstanceOf(String.class);
                 }
             }
         }
@@ -314,7 +316,7 @@ class ProxiesTest {
                 cluster.await().fastForward().masterOf("k1").isNot(target);
                 Set<String> errors = new TreeSet<>();
                 List<String> found = List.of();
-                while (found.size() < 100) { // until it has asked who is master now
+                while (found.size() < 100) { // Retries until the proxy has discovered the new master.
                     found = new ArrayList<>();
                     for (int i = 0; i < 100; i++) {
                         try {
@@ -352,7 +354,7 @@ class ProxiesTest {
                 transaction.incr("a");
                 assertThat(transaction.exec()).containsExactly("OK", 2L);
                 redis.await().replicated();
-                assertThat(jedis.get("a")).isEqualTo("2"); // by the replica
+                assertThat(jedis.get("a")).isEqualTo("2"); // Served by the replica.
                 assertThat(redis.node(1).execute("INFO", "commandstats").toString())
                         .contains("cmdstat_get");
 

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** What is published, as the poms have it, is what the bill of materials and docs/reference/supported-versions.md say. */
+/** Checks the BOM and docs/reference/supported-versions.md against the POMs of the published artifacts. */
 class PublishedTest {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
-    /** A pom, as far as it is asked for. */
+    /** A minimal POM reader. */
     private record Pom(Element project) {
         static Pom of(String module) {
             try {
@@ -62,7 +62,7 @@ class PublishedTest {
                     .toList();
         }
 
-        /** What users get with it. */
+        /** Returns the dependencies that users inherit. */
         List<String> brings() {
             return dependencies(project).stream()
                     .filter(it -> List.of("", "compile", "runtime").contains(text(it, "scope"))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What clients are sent without having asked for it just then: messages, confirmations, invalidations. */
+/** Compares push messages with redis-server: Pub/Sub messages, subscription confirmations and invalidations. */
 @BesideRedis
 class PushesLikeRedisTest {
     private final RealRedis redis;
@@ -33,7 +33,7 @@ class PushesLikeRedisTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                // To the own connection.
+                // Redirection to the same connection
                 "a client tracking on redirect #a bcast; a subscribe __redis__:invalidate; b set foo bar; "
                         + "b flushall async; b set foo 2",
                 "a client tracking on redirect #a; a get foo; a subscribe __redis__:invalidate; b set foo bar; "
@@ -42,17 +42,18 @@ class PushesLikeRedisTest {
                 "a client tracking on redirect #a bcast noloop; a set foo 1; a subscribe c; b set foo 2",
                 "a client tracking on bcast; a subscribe __redis__:invalidate; b set foo bar; b flushall async",
                 "a !resp3; a client tracking on redirect #a bcast; a set foo 1; b set foo 2; b flushall async",
-                // The null of a flush is that of the client that reads.
+                // A flush's null is encoded in the receiver's protocol
                 "b subscribe __redis__:invalidate; a !resp3; a client tracking on redirect #b; a get foo; "
                         + "c flushall async",
                 "b !resp3; a client tracking on redirect #b; a get foo; c flushall async",
-                // An empty data set is flushed all the same.
+                // Flushing an empty data set also invalidates
                 "a !resp3; a client tracking on; a get nokey; b flushall async; b flushdb async; b select 4; "
                         + "b flushdb async",
                 "a !resp3; a client tracking on bcast; b flushall async; b flushdb async",
                 "a !resp3; a client tracking on; a get nokey; a flushall async; a flushdb async",
                 "a !resp3; a client tracking on; b set x 1; b select 3; b set y 1; b flushall async",
-                // What is said of the next command ends with it, even if it is refused, but not with others of CLIENT.
+                // CLIENT CACHING applies to the next command, even a rejected one, but other CLIENT subcommands do not
+                // consume it
                 "a !resp3; a client tracking on optin; a client caching yes; a nosuch; a get k; b set k 1",
                 "a !resp3; a client tracking on optin; a client caching yes; a get; a get k; b set k 1",
                 "a !resp3; a client tracking on optin; a client caching yes; a client foo; a get k; b set k 1",
@@ -63,14 +64,14 @@ class PushesLikeRedisTest {
                         + "b mset k 1 j 1 l 1",
                 "a !resp3; a client tracking on optin; a client caching yes; a client tracking off; "
                         + "a client tracking on optin; a client trackinginfo; a get k; b set k 1",
-                // Who waits for a key has read it, once.
+                // A blocking read tracks its key once
                 "a !resp3; a client tracking on; a xread block 0 streams s $; b xadd s 1 f v; b xadd s 2 f v; b xadd s 3 f v",
                 "a !resp3; a client tracking on; a xread block 0 streams s $; b client unblock #a; b xadd s 1 f v; "
                         + "b xadd s 2 f v",
                 "a !resp3; a client tracking on; a xread block 0 streams s $; b set s 1; b client unblock #a; b set s 2",
                 "a !resp3; a client tracking on optin; a client caching yes; a xread block 0 streams s $; b xadd s 1 f v; "
                         + "b xadd s 2 f v; a xread streams s 0; b xadd s 3 f v",
-                // Databases that are exchanged are no flush.
+                // SWAPDB is not a flush
                 "a !resp3; a client tracking on; a get k; b set k 1; a get k; b swapdb 0 1; b set k 2",
             })
     void shouldInvalidate(String script) throws IOException {
@@ -92,7 +93,7 @@ class PushesLikeRedisTest {
                 "a !resp3; a client tracking on; a client reply off; a get k; b set k 1; a client reply on",
                 "a !resp3; a client tracking on; a client reply off; a get k; a set k 1; a client reply on",
                 "a !resp3; a client reply off; a subscribe ch; a publish ch hello; a client reply on",
-                // No pushes, so they are not let through.
+                // These are not pushes, so they are suppressed
                 "a client reply off; a monitor; b ping; b set k 1",
                 "a client reply off; a blpop k 0; b rpush k 1; a client reply on; b llen k",
                 "a client reply off; a blpop k 0; b client unblock #a; a client reply on",
@@ -151,9 +152,9 @@ class PushesLikeRedisTest {
             reader.call("CLIENT", "TRACKING", "ON");
             reader.call("MGET", "one", "two");
             seen.add(keysTracked(control));
-            control.call("FLUSHDB", "ASYNC"); // which is empty
+            control.call("FLUSHDB", "ASYNC"); // The database is empty.
             seen.add(keysTracked(control));
-            reader.read(); // the invalidation
+            reader.read(); // Consumes the invalidation.
             reader.call("GET", "one");
             seen.add(keysTracked(control));
             reader.call("CLIENT", "TRACKING", "OFF");

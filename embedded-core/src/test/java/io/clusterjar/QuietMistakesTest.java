@@ -12,10 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Mistakes with data are seen as they happen, also where no role, epoch, slot or vote changes that would make anybody
- * look.
- */
+/** Checks that data invariants detect bugs promptly, even if no role, epoch, slot or vote change triggers a check. */
 class QuietMistakesTest {
     private static final Duration LENGTH = Duration.ofSeconds(60);
 

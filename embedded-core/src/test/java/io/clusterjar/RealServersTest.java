@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The nodes are real servers, and a test does to them what it does to ours. */
+/** Tests the {@code PROCESS} engine, which applies the same test API to redis-server processes. */
 @Tag("once")
 class RealServersTest {
     private static EmbeddedCluster cluster;
@@ -79,7 +79,7 @@ class RealServersTest {
         ClusterNode old = cluster.masterOf("cart:42");
         ClusterNode beside = cluster.masterOf("cart:1");
         assertThat(beside).isNotSameAs(old);
-        old.execute("CONFIG", "SET", "cluster-node-timeout", "20000"); // it does not notice before it is asked
+        old.execute("CONFIG", "SET", "cluster-node-timeout", "20000"); // Keeps it serving until the write.
         Fault cut = cluster.network().partition(List.of(old), others(old));
         assertThat(ask(old, "SET", "cart:42", "lost")).startsWith("+OK");
         ClusterNode next = cluster.await().masterOf("cart:42").isNot(old);
@@ -96,7 +96,8 @@ class RealServersTest {
     void shouldSuspectWhoIsCutOffFromOneOnly() {
         ClusterNode a = cluster.node(0);
         ClusterNode b = cluster.node(1);
-        cluster.node(2).execute("CONFIG", "SET", "cluster-node-timeout", "20000"); // a busy machine is no cut
+        // Prevents false failures on a busy machine.
+        cluster.node(2).execute("CONFIG", "SET", "cluster-node-timeout", "20000");
         try (Fault cut = cluster.network().partition(a, b)) {
             cluster.await().until(cut + " is felt", () -> a.suspects(b) && b.suspects(a));
             assertThat(cluster.node(2).seesFailed(a)).isFalse();
@@ -217,7 +218,7 @@ class RealServersTest {
         }
     }
 
-    /** As {@link ExecuteTest} has it of nodes of ours. */
+    /** Matches the behaviour that {@link ExecuteTest} checks for embedded nodes. */
     @Test
     void shouldAnswerWhoStandsBesideAtOnceAndForgetWhatHeSaid() {
         try (EmbeddedRedis redis =
@@ -238,7 +239,7 @@ class RealServersTest {
         }
     }
 
-    /** An application that is killed. */
+    /** Starts a redis-server process and prints its PID. */
     static final class Application {
         private Application() {}
 
@@ -250,7 +251,7 @@ class RealServersTest {
                     .filter(line -> line.startsWith("process_id:"))
                     .findFirst()
                     .orElseThrow());
-            System.in.read(); // until it is killed
+            System.in.read(); // Blocks until the JVM is killed.
         }
     }
 

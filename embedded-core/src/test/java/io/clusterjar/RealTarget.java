@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** A cluster of real servers, made as {@code redis-cli --cluster create} makes it. */
+/** A cluster of redis-server processes, formed in the same way as by {@code redis-cli --cluster create}. */
 final class RealTarget extends ErrorTarget {
     private static final long PATIENCE_NS = 60_000_000_000L;
     private static final long BETWEEN_LOOKS_NS = 10_000_000;
-    /** The node timeout when nobody is to seem dead, nor a handshake to be given up, however busy the machine is. */
+    /** A node timeout that avoids false failures and handshake timeouts on a busy machine. */
     private static final int PATIENT_MS = 20_000;
 
     private final List<RealRedis> servers = new ArrayList<>();
@@ -65,7 +65,7 @@ final class RealTarget extends ErrorTarget {
         for (int i = shares.length; i < NODES; i++) {
             ask(i, "CLUSTER", "REPLICATE", ids.get(i - shares.length));
         }
-        nodeTimeout(2000); // they talk twice as often as that
+        nodeTimeout(2000); // Speeds up gossip: nodes ping every half timeout.
         await("cluster_state:ok", () -> everyNode("CLUSTER", "INFO")
                 .allMatch(info -> info.contains("cluster_state:ok")));
         await("replicas known", () -> everyNode("CLUSTER", "NODES")

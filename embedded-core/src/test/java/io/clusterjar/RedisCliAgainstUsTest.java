@@ -17,15 +17,13 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
-/**
- * {@code redis-cli -c} follows our redirects, and {@code redis-cli --cluster} says that all is well, or what is not.
- */
+/** Runs {@code redis-cli -c} and {@code redis-cli --cluster} against an embedded cluster. */
 class RedisCliAgainstUsTest {
     private EmbeddedCluster cluster;
 
     @BeforeEach
     void start() {
-        RedisCli.binary(); // or there is nothing to ask with
+        RedisCli.binary(); // Skips the test if redis-cli is missing.
         cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
     }
 

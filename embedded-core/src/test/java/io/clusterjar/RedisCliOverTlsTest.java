@@ -13,14 +13,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code redis-cli --tls} with the files that a deployment hands out. */
+/** Runs {@code redis-cli --tls} with a deployment's generated certificates. */
 @Tag("once")
 class RedisCliOverTlsTest {
     private EmbeddedCluster cluster;
 
     @BeforeEach
     void start() {
-        RedisCli.binary(); // or there is nothing to ask with
+        RedisCli.binary(); // Skips the test if redis-cli is missing.
         cluster = EmbeddedCluster.builder()
                 .masters(3)
                 .replicas(1)
@@ -59,7 +59,7 @@ class RedisCliOverTlsTest {
 
     @Test
     void shouldFollowRedirectsBeforeAndAfterAFailOver() throws Exception {
-        assertThat(follow("set", "foo", "bar")).isEqualTo("OK\n"); // of another node than the first
+        assertThat(follow("set", "foo", "bar")).isEqualTo("OK\n"); // Redirected from the first node.
         cluster.await().replicated();
         ClusterNode old = cluster.masterOf("foo");
         old.crash();

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What {@code redis-cli --cluster} does to a cluster while clients write: nothing is lost, nothing is done twice, and in
- * the end the tool itself finds all in order. {@code create} is tried in {@code cluster.RedisCliTest}.
+ * Runs {@code redis-cli --cluster} subcommands while clients write. No write may be lost or duplicated, and
+ * {@code check} must pass afterwards. {@code cluster.RedisCliTest} covers {@code create}.
  */
 @Tag("once")
 class RedisCliVerbsTest {
@@ -27,7 +27,7 @@ class RedisCliVerbsTest {
 
     @BeforeEach
     void start() {
-        RedisCli.binary(); // or there is nothing to ask with
+        RedisCli.binary(); // Skips the test if redis-cli is missing.
         cluster = EmbeddedCluster.builder().masters(3).replicas(1).start();
         clients = new CountingClients(cluster.node(0).address());
     }
@@ -46,7 +46,7 @@ class RedisCliVerbsTest {
         return RedisCli.cluster(verb, cluster.node(0).address(), words);
     }
 
-    /** All acknowledged writes are there once, and the tool is content. */
+    /** Checks that every acknowledged write was applied once, and that {@code check} passes. */
     private void endWell() {
         long before = clients.writes();
         cluster.await().until("clients still write", () -> clients.writes() > before);
@@ -90,7 +90,7 @@ class RedisCliVerbsTest {
 
     @Test
     void shouldCoverASlotThatWasNobodys() {
-        clients.stopAndCheck(); // a cluster with a gap refuses all writes
+        clients.stopAndCheck(); // A cluster with an unassigned slot rejects all writes.
         String slot = Integer.toString(EmbeddedCluster.slotOf("counter0"));
         cluster.masters().forEach(master -> master.execute("CLUSTER", "DELSLOTS", slot));
         cluster.replicas().forEach(replica -> replica.execute("CLUSTER", "DELSLOTS", slot));
@@ -141,7 +141,7 @@ class RedisCliVerbsTest {
         endWell();
     }
 
-    /** A running node with cluster mode on that knows nobody, and whom nobody knows. */
+    /** Returns a running cluster node that is not a member of the cluster. */
     private ClusterNode stranger() {
         ClusterNode node = cluster.addMaster();
         String known = node.id();
@@ -173,7 +173,7 @@ class RedisCliVerbsTest {
 
         assertThat(tool("del-node", replica.id())).endsWith("exit 0");
         assertThat(tool("del-node", master.id())).endsWith("exit 0");
-        cluster.removeNode(replica); // they run on, each for itself
+        cluster.removeNode(replica); // del-node leaves the nodes running.
         cluster.removeNode(master);
         endWell();
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An error that a test gives is the one that nodes give themselves, which are compared with real servers. */
+/** Checks that each {@link RedisError} has the text that nodes send, which other tests compare with redis-server. */
 class RedisErrorTest {
     @ParameterizedTest
     @EnumSource

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A standalone deployment whose directory is opened again comes back as it was at its end. */
+/** Checks that a standalone deployment restores its last state when its directory is reopened. */
 class RedisOpenedAgainTest {
     @TempDir
     private Path directory;
 
-    /** Where the nodes live. */
+    /** Real time or virtual time. */
     enum Life {
         LIVE,
         STEPPED;
@@ -59,7 +59,7 @@ class RedisOpenedAgainTest {
             promote(redis, redis.node("node-3"));
             redis.node("node-3").execute("SET", "second", "2");
         }
-        for (int i = 0; i < 2; i++) { // also when nothing happens between
+        for (int i = 0; i < 2; i++) { // The second run reopens without any change.
             try (EmbeddedRedis redis = life.start(builder(2))) {
                 ClusterNode master = redis.node("node-3");
                 assertThat(redis.masters()).containsExactly(master);
@@ -100,7 +100,7 @@ class RedisOpenedAgainTest {
             redis.node(0).execute("SAVE");
             redis.await().replicated();
             redis.node(0).crash();
-            redis.node(1).crash(); // nobody takes the place of this one
+            redis.node(1).crash(); // This master is not replaced.
             redis.node(2).execute("REPLICAOF", "NO", "ONE");
             redis.node(2).execute("SET", "k", "new");
             redis.clock().advance(Duration.ofMillis(1));
@@ -199,7 +199,7 @@ class RedisOpenedAgainTest {
         return directory.resolve(name);
     }
 
-    /** A start that fails changes none of the files of data, whichever node is the reason. */
+    /** Checks that the start fails without changing any RDB file. */
     private void assertRefusesAndKeepsData(EmbeddedRedisBuilder builder) throws IOException {
         List<Path> dumps = List.of(file("node-1/dump.rdb"), file("node-2/dump.rdb"));
         List<byte[]> before = List.of(Files.readAllBytes(dumps.get(0)), Files.readAllBytes(dumps.get(1)));

@@ -9,7 +9,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
-/** What a node without a cluster refuses: the same words as a real server's, over sockets. */
+/** Compares the errors with which a standalone node rejects requests and connections with those of redis-server. */
 class RefusalsLikeRedisTest {
     @Test
     void shouldRefuseAsRedisWhenAClientHasNotAuthenticated() throws IOException {
@@ -76,7 +76,7 @@ class RefusalsLikeRedisTest {
 
     @Test
     void shouldRefuseAsRedisWhenAReplicaHasLostItsMaster() throws IOException {
-        int nobody = 1; // nothing listens there
+        int nobody = 1; // Nothing listens on this port.
         try (RealRedis real = RealRedis.start("--replica-serve-stale-data", "no");
                 EmbeddedRedis ours = EmbeddedRedis.builder()
                         .config("replica-serve-stale-data", "no")
@@ -127,7 +127,7 @@ class RefusalsLikeRedisTest {
             for (String request : requests) {
                 String expected = real.call(request.split(" "));
                 String actual = ours.call(request.split(" "));
-                // Two servers differ in their version and in how they count clients.
+                // HELLO replies differ in the version and the client ID.
                 if (!expected.contains("proto")) {
                     assertThat(actual).as("reply to %s", request).isEqualTo(expected);
                 }

@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Commands have other names for clients, or none, and their own for everything else. */
+/** Tests {@code rename-command}. Clients must use the new names, while ACL rules and replies keep the original ones. */
 class RenamedCommandsLikeRedisTest {
     private static final List<String> REQUESTS = List.of(
             "CONFIG GET port",

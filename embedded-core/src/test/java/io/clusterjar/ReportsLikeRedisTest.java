@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node reports of its commands and clients, beside real servers. */
+/**
+ * Compares command and client statistics with redis-server: {@code INFO}, {@code SLOWLOG}, {@code LATENCY} and
+ * {@code CLIENT LIST}.
+ */
 @BesideRedis("--enable-debug-command yes")
 @Tag("once")
 class ReportsLikeRedisTest {
@@ -40,7 +43,7 @@ class ReportsLikeRedisTest {
         assertThat(play(scene, ours.port())).isEqualTo(theirs);
     }
 
-    /** Whoever is kept waiting on a busy machine tells of more and longer times; what is wrong is wrong each time. */
+    /** Compares with retries, because a busy machine adds samples and lengthens them. A real difference persists. */
     private void compareTimes(Scene scene) throws IOException {
         Object theirs = play(scene, redis.port());
         Object own = play(scene, ours.port());
@@ -110,7 +113,7 @@ class ReportsLikeRedisTest {
             client.call("CONFIG", "SET", "slowlog-log-slower-than", "0");
             other.call("BLPOP", "l", "0.02");
             client.call("CONFIG", "SET", "slowlog-log-slower-than", "10000");
-            return client.call("SLOWLOG", "GET").contains("BLPOP"); // the last order may have been slow as well
+            return client.call("SLOWLOG", "GET").contains("BLPOP"); // The last CONFIG SET may be logged too.
         });
     }
 
@@ -185,7 +188,8 @@ class ReportsLikeRedisTest {
     @Test
     void shouldDistributeCallsOverTheSameBounds() throws IOException {
         compareTimes((client, other) -> {
-            // just above the bounds of 33.8, 67.6 and 135.3 ms, for a busy machine makes it longer, never shorter
+            // Just above the bucket bounds of 33.8, 67.6 and 135.3 ms, because a busy machine can only lengthen a
+            // sleep.
             for (String seconds : List.of("0.034", "0.068", "0.136", "0.14")) {
                 client.call("DEBUG", "SLEEP", seconds);
             }
@@ -208,7 +212,8 @@ class ReportsLikeRedisTest {
             return said.lines()
                     .filter(line -> !line.startsWith("$"))
                     .map(line -> line.replaceAll("[0-9]+ ?ms|[0-9]+s", "n").replace("Valkey", "Redis"))
-                    .map(line -> line.matches(" *[0-9]") ? "n" : line) // a bar's age in seconds, written downwards
+                    // The age of a bar in seconds, written vertically.
+                    .map(line -> line.matches(" *[0-9]") ? "n" : line)
                     .collect(Collectors.joining("\n"));
         });
     }
@@ -252,7 +257,7 @@ class ReportsLikeRedisTest {
         });
     }
 
-    /** Redis does it on another thread, and so a little later. */
+    /** Polls the counter, because Redis frees objects on a background thread. */
     private static List<String> lazilyFreed(RespClient client, long awaited) {
         List<String> seen = List.of();
         long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);

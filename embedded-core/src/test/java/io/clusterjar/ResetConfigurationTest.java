@@ -100,7 +100,7 @@ class ResetConfigurationTest {
         }
     }
 
-    /** Gives each parameter another value, and returns those that accepted none. */
+    /** Changes every parameter, and returns the names of those that accepted no value. */
     private static List<String> changeAll(ClusterNode node) {
         List<String> unchanged = new ArrayList<>();
         parameters(node).forEach((name, value) -> {

@@ -59,7 +59,7 @@ class ResetTest {
         }
     }
 
-    /** The third master has become a replica when its last slot was gone, and is a master again. */
+    /** The third master becomes a replica when it loses its last slot. */
     @Test
     void shouldHaveAShardForEachMasterWhenOneHadBeenAReplica() {
         try (var cluster = EmbeddedCluster.builder().masters(3).start()) {
@@ -136,7 +136,7 @@ class ResetTest {
 
                 redis.reset();
                 redis.await().until("nobody is there", () -> clients(redis).contains("connected_clients:0\r\n"));
-                redis.clock().advance(Duration.ofMinutes(5)); // TCP has sent again what it has to
+                redis.clock().advance(Duration.ofMinutes(5)); // Allows for TCP retransmissions.
 
                 assertThat(redis.initialMaster().keyCount()).isZero();
             }

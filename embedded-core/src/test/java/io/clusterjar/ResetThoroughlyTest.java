@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever a test did to its cluster, after a reset the next test finds it as it was at the start. */
+/** Checks that {@code reset()} restores a cluster's initial state after many kinds of disruption. */
 class ResetThoroughlyTest {
     private EmbeddedCluster cluster;
 
@@ -162,7 +162,7 @@ class ResetThoroughlyTest {
 
         assertThat(picture()).isEqualTo(first);
         assertWorks();
-        deed.accept(cluster); // and once more: what was left over shows at the second time
+        deed.accept(cluster); // Some leftover state shows only in a second round.
         cluster.reset();
         assertThat(picture()).isEqualTo(first);
         assertWorks();
@@ -269,7 +269,7 @@ class ResetThoroughlyTest {
             cluster.clock().advance(Duration.ofMillis(500));
             cluster.reset();
         }
-        cluster.clock().freeze(); // whoever was paused would wait for ever
+        cluster.clock().freeze(); // A leftover client pause would now never end.
         try (Socket socket = new Socket(master.host(), master.port())) {
             socket.setSoTimeout(10_000);
             assertThat(new RespClient(socket).call("SET", keyOf(master), "v")).isEqualTo("+OK\r\n");
@@ -280,7 +280,7 @@ class ResetThoroughlyTest {
         return new RespClient(new Socket(node.host(), node.port()));
     }
 
-    /** What the next test would see. */
+    /** Returns the state that the next test could observe. */
     private Map<String, Object> picture() {
         Map<String, Object> picture = new TreeMap<>();
         for (ClusterNode node : cluster.nodes()) {

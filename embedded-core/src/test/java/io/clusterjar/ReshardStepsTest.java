@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What nodes tell clients at each step of a slot's way from one master to another. */
+/** Tests the replies that clients get at each step of a slot migration. */
 class ReshardStepsTest {
     private static final String A = "{cart:42}:a";
     private static final String B = "{cart:42}:b";
@@ -21,7 +21,7 @@ class ReshardStepsTest {
     private final EmbeddedCluster cluster = EmbeddedCluster.builder()
             .masters(3)
             .replicas(1)
-            .password("schl\u00fcssel") // masters say it to each other, as everybody writes it
+            .password("schl\u00fcssel") // MIGRATE must send a non-ASCII password as UTF-8, like any client.
             .startStepped(1);
     private final ClusterNode source = cluster.masterOf(A);
     private final ClusterNode target = other(source);
@@ -170,7 +170,7 @@ class ReshardStepsTest {
         assertThat(cluster.network().faults()).isEmpty();
     }
 
-    /** The slot is nowhere on its way, and both keys are there. */
+    /** Checks that {@code owner} has both keys and that the slot is not migrating. */
     private void assertAllIsWith(ClusterNode owner) {
         assertThat(cluster.masterOf(A)).isSameAs(owner);
         assertThat(told(owner, "MGET", A, B)).isEqualTo("[1, 2]");
@@ -247,7 +247,7 @@ class ReshardStepsTest {
 
     @Test
     void shouldBringAKeyHomeThatWasWrittenAnewWhenItsOldSelfHadExpired() {
-        source.execute("DEBUG", "SET-ACTIVE-EXPIRE", "0"); // it is still there, but nobody sees it
+        source.execute("DEBUG", "SET-ACTIVE-EXPIRE", "0"); // The expired key stays in memory.
         source.execute("PEXPIRE", A, "10");
         cluster.reshard(A).to(target, ReshardStep.OPENED);
         cluster.clock().advance(Duration.ofMillis(20));
@@ -262,8 +262,8 @@ class ReshardStepsTest {
     void shouldNotCallASlotWholeWhoseKeysGoDownBeforeTheyAreHome() {
         cluster.reshard(A).to(target, ReshardStep.HALF_MOVED);
         source.crash();
-        source.restart(); // it takes no keys for a while
-        target.disk().full(); // it cannot write down who takes over
+        source.restart(); // After a restart, it rejects writes for a while.
+        target.disk().full(); // It will crash when it persists the takeover.
         cluster.replicasOf(third).get(0).execute("CLUSTER", "FAILOVER", "TAKEOVER");
 
         assertThatThrownBy(() -> cluster.reshard(A).to(source))

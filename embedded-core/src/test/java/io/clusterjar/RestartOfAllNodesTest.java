@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A hundred times a master dies, another takes its place, and then all nodes are switched off and on: no key is lost. */
+/** Repeats a failover followed by a restart of all nodes, and checks that no key is lost. */
 class RestartOfAllNodesTest {
     private static final int ROUNDS = 100;
     private static final int KEYS_A_ROUND = 10;

@@ -20,15 +20,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * ARCHITECTURE.md has a table of the rooms, with a row for each package and in it the rooms that it may use. What
- * stands there is so, and nothing else is: who lets a room use another one has to write it down, and readers see it in
- * the change.
+ * Checks that the package dependencies are exactly those in the table in ARCHITECTURE.md, so that every new dependency
+ * is visible in review.
  */
 @Tag("once")
 class RoomsTest {
     private static final String ROOT = "io.clusterjar";
     private static final Path TABLE = Path.of("..", "ARCHITECTURE.md");
-    /** Name, purpose, rooms used. */
+    /** A table row: package, purpose, dependencies. */
     private static final Pattern ROW = Pattern.compile("\\| `([a-z0-9.*]+)` \\| .* \\| ([^|]*) \\|");
 
     private static final Pattern NAME = Pattern.compile("`([a-z0-9.*]+)`");
@@ -71,7 +70,7 @@ class RoomsTest {
         return used;
     }
 
-    /** The groups of commands are alike: one room. */
+    /** Returns the type's package. All command groups count as one. */
     private static String room(JavaClass type) {
         String name = type.getPackageName();
         return name.equals(ROOT) ? ROOT : name.substring(ROOT.length() + 1).replaceFirst("^command\\..*", "command.*");

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node saves when it ends in order. */
 class SaveAtTheEndTest {
     @TempDir
     private Path directory;
@@ -23,7 +22,7 @@ class SaveAtTheEndTest {
             node.restart();
             assertThat(node.execute("GET", "saved")).isEqualTo("1");
 
-            node.execute("SET", "lost", "1"); // the save points were those of the process that ended
+            node.execute("SET", "lost", "1"); // The restart discarded the save points from CONFIG SET.
             node.stop();
             node.restart();
             assertThat(node.execute("KEYS", "*")).isEqualTo(List.of("saved"));

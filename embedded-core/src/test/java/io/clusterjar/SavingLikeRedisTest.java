@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Saving and loading, as clients see it. */
+/** Compares {@code SAVE}, {@code BGSAVE} and {@code DEBUG RELOAD} with redis-server. */
 @BesideRedis("--enable-debug-command yes")
 class SavingLikeRedisTest {
     private final RealRedis redis;
@@ -46,7 +46,7 @@ class SavingLikeRedisTest {
             })
     void shouldAnswerAlikeWhenSavingAndReloading(String script) throws IOException {
         try (RespClient client = new RespClient(new java.net.Socket("127.0.0.1", redis.port()))) {
-            awaitEnd(client); // a child process that the last flush has killed takes a moment to end
+            awaitEnd(client); // A child process that the last flush killed takes a moment to exit.
         }
         assertThat(Conversation.of(ours.port(), script)).isEqualTo(Conversation.of(redis.port(), script));
     }
@@ -196,7 +196,8 @@ class SavingLikeRedisTest {
             replica.disk().full();
             replica.execute("BGSAVE");
             redis.clock().advance(Duration.ofSeconds(1));
-            assertThat(replica.execute("PFCOUNT", "visitors")).isEqualTo(1L); // which notes the estimate
+            // PFCOUNT caches its estimate in the value.
+            assertThat(replica.execute("PFCOUNT", "visitors")).isEqualTo(1L);
             redis.clock().advance(Duration.ofSeconds(1));
             assertThat(replica.state()).isEqualTo(NodeState.RUNNING);
             redis.initialMaster().execute("SET", "k", "v");

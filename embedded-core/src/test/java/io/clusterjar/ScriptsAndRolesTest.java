@@ -12,16 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * A master is replaced, or loses a slot, while a script is half done there: a node of Redis does nothing else before the
- * script's end.
- */
+/** Tests failovers and slot changes during a running script. A Redis node does nothing else until the script ends. */
 class ScriptsAndRolesTest {
     private static EmbeddedCluster start() {
         return EmbeddedCluster.builder().masters(3).replicas(1).start();
     }
 
-    /** A client whose script has set {@code k} and is not at its end; {@code c} lets it go on. */
+    /** Returns a client whose script has set {@code k} and is stopped in the debugger. Sending {@code c} resumes it. */
     private static RespClient halfDone(ClusterNode node) throws IOException {
         RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), node.port()));
         client.call("SCRIPT", "DEBUG", "SYNC");
@@ -42,7 +39,7 @@ class ScriptsAndRolesTest {
             ClusterNode old = cluster.masterOf("k");
             ClusterNode next = cluster.replicasOf(old).get(0);
             try (RespClient script = halfDone(old)) {
-                cluster.clock().freeze(); // an ordered fail-over is given up after five seconds
+                cluster.clock().freeze(); // A manual failover times out after five seconds.
                 next.execute("CLUSTER", "FAILOVER");
                 cluster.clock().advance(Duration.ofSeconds(2));
                 assertThat(next.isMaster()).isFalse();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Options of sentinels that would mean something else than what was said. */
 class SentinelConfigTest {
     @ParameterizedTest
     @CsvSource({

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Groups of sentinels keep their rules whatever breaks, and each mistake that can be planted in them is found within a
- * stated number of seeds. {@code -Dclusterjar.test.sentinel.seeds=10000} tries more than the suite does.
+ * Checks that the Sentinel invariants hold under faults, and that they detect each injected bug within a given number
+ * of seeds. {@code -Dclusterjar.test.sentinel.seeds=10000} runs more seeds.
  */
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 @Tag("once")
@@ -33,7 +33,9 @@ class SentinelFlawsTest {
     private static final int SEEDS_PER_OVERTAKEN = 500;
     private static final int SEEDS = Integer.getInteger("clusterjar.test.sentinel.seeds", 20);
 
-    /** A master dies while news are so slow that several sentinels want to lead; voters die after their votes. */
+    /**
+     * A master crashes under high latency, so that several sentinels compete for leadership. Voters crash after voting.
+     */
     private static final FaultPlan RIVALS = FaultPlan.parse("""
             @500+30000 slow all rest latency=400000 jitter=100000
             @1000+20000 crash node-1
@@ -70,7 +72,9 @@ class SentinelFlawsTest {
         assertThat(result.failures()).hasSizeLessThanOrEqualTo(SEEDS / SEEDS_PER_OVERTAKEN);
     }
 
-    /** Real sentinels do that too: {@code SentinelEventsLikeRedisTest} has a fail-over that is overtaken. */
+    /**
+     * Returns true for an overtaken failover, which real sentinels also have (see {@code SentinelEventsLikeRedisTest}).
+     */
     private static boolean isRedisOwn(SeedResult failure) {
         return failure.violation().orElseThrow().invariant().equals("no-failover-is-overtaken");
     }
@@ -85,7 +89,7 @@ class SentinelFlawsTest {
         assertThat(result.failures()).isEmpty();
     }
 
-    /** How a flaw is hunted: within how many seeds it is found, under what, and by which invariant. */
+    /** The faults that expose one bug, the number of seeds needed, and the invariant that detects it. */
     private record Hunt(int seeds, FaultSource faults, String caughtBy) {}
 
     private static Hunt hunt(Flaw flaw) {

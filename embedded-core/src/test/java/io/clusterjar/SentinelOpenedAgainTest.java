@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A deployment with sentinels whose directory is opened again goes on with the master that the sentinels had named. */
+/** Checks that a reopened Sentinel deployment keeps the master that the sentinels last selected. */
 class SentinelOpenedAgainTest {
     @TempDir
     private Path directory;
@@ -33,7 +33,7 @@ class SentinelOpenedAgainTest {
             crash.close();
             assertThat(redis.masters()).hasSize(2);
         }
-        for (int port = 8000; port <= 9000; port += 1000) { // also when nothing happens between
+        for (int port = 8000; port <= 9000; port += 1000) { // The second run reopens without any change.
             try (EmbeddedSentinel redis = start(port)) {
                 assertThat(redis.masters()).containsExactly(redis.node("node-2"));
                 assertThat(redis.masterNamed("mymaster")).isEqualTo(redis.node("node-2"));

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A start skips the handshakes of the cluster bus and of Sentinel. When it returns, servers must already report what
- * these protocols would have told them.
+ * A start skips the handshakes of the cluster bus and of Sentinel. When it returns, servers must already report the
+ * state that these protocols would have produced.
  */
 class SettledAtStartTest {
     /** Binding 127.0.0.2 needs an interface alias on macOS, so these set-ups run in virtual time only. */
@@ -83,7 +83,7 @@ class SettledAtStartTest {
             if (deployment instanceof EmbeddedCluster cluster) {
                 ClusterNode added = cluster.addMaster();
                 assertSettled(cluster, "addMaster");
-                if (setup != Setup.CLUSTER_PORTS) { // no replica can stay in sync through a port where nothing listens
+                if (setup != Setup.CLUSTER_PORTS) { // A replica cannot sync through a port on which nothing listens.
                     cluster.addReplica(added);
                     assertSettled(cluster, "addReplica of a master without slots");
                     cluster.addReplica(cluster.node(0));

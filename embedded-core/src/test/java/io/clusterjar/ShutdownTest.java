@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code SHUTDOWN} ends a node, once its replicas have everything. */
+/** Tests {@code SHUTDOWN}, which waits for replicas to catch up. */
 class ShutdownTest {
     private static RespClient client(ClusterNode node) throws IOException {
         return new RespClient(new Socket(InetAddress.getLoopbackAddress(), node.port()));
@@ -93,7 +93,7 @@ class ShutdownTest {
                 ClusterNode node = cluster.node(index);
                 try (RespClient client = client(node)) {
                     client.send(index == 1 ? words("SHUTDOWN", "NOSAVE") : words("DEBUG", "SEGFAULT"));
-                    // Nothing else happens meanwhile that could wake a loop.
+                    // No other event wakes an event loop meanwhile.
                     assertThatThrownBy(client::read).hasRootCauseInstanceOf(EOFException.class);
                 }
             }

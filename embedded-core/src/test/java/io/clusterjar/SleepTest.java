@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code DEBUG SLEEP}: part of the command for its node, and for nobody else. */
+/** Tests {@code DEBUG SLEEP}, which blocks only its own node. */
 class SleepTest {
     @Test
     void shouldSleepWithinATransaction() throws IOException {

@@ -4,15 +4,15 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 
 /**
- * A master and a replica in a JVM whose heap has room for their data and little more. What they answer is printed, a
- * line each; {@link SmallHeapTest} reads it.
+ * Runs a master and a replica in a heap that is barely larger than their data, and prints one result per line for
+ * {@link SmallHeapTest}.
  */
 final class SmallHeap {
     private static final int VALUE_BYTES = 1_000_000;
 
     private SmallHeap() {}
 
-    /** Words: how many values of a megabyte each node holds, and the directory of their files, if they have one. */
+    /** Arguments: the number of 1 MB values per node, and optionally a data directory. */
     public static void main(String[] words) {
         int values = Integer.parseInt(words[0]);
         EmbeddedRedisBuilder builder = EmbeddedRedis.builder().replicas(1);
@@ -31,7 +31,7 @@ final class SmallHeap {
             redis.await().until("the save ends", () -> info(master, "rdb_bgsave_in_progress")
                     .equals("0"));
             say("ended", info(master, "rdb_last_bgsave_status"));
-            replica.restart(); // its memory is empty: it needs everything
+            replica.restart(); // It restarts empty and needs a full resync.
             replica.execute("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
             redis.await()
                     .until(
@@ -67,7 +67,7 @@ final class SmallHeap {
         return all.substring(at, all.indexOf("\r\n", at));
     }
 
-    /** Text that cannot be compressed. */
+    /** Returns random text that compresses poorly. */
     private static String noise(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] text = new byte[VALUE_BYTES];

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Saving, loading and full synchronisations, where the heap has no room for the data twice. */
+/** Tests saving, loading and full resyncs when the heap cannot hold a second copy of the data. */
 @Tag("slow")
 class SmallHeapTest {
     @TempDir
     Path directory;
 
-    /** What a user has on the class path, and {@link SmallHeap}. */
+    /** Returns a user's class path plus {@link SmallHeap}. */
     private static String classPath() {
         return Stream.of(
                         SmallHeap.class,
@@ -42,7 +42,7 @@ class SmallHeapTest {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** What {@link SmallHeap} prints, which must come to its end. */
+    /** Runs {@link SmallHeap}, which must exit normally, and returns its results. */
     private static List<String> lives(String heap, String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

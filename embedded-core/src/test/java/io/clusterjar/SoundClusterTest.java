@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A cluster without planted mistakes holds every invariant, whatever happens to it. */
+/** Checks that a cluster without injected bugs holds every invariant under random faults. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("once")
 @Tag("slow")
@@ -29,7 +29,7 @@ class SoundClusterTest {
                 LossContract.DEFAULT_VALIDITY_FACTOR,
                 Duration.ofSeconds(10),
                 Duration.ZERO,
-                NODE_TIMEOUT.multipliedBy(2)))); // clocks drift, and disks are slow
+                NODE_TIMEOUT.multipliedBy(2)))); // Allows for clock drift and slow disks.
         return Simulation.of(EmbeddedCluster.builder()
                         .masters(masters)
                         .replicas(replicas)
@@ -59,9 +59,15 @@ class SoundClusterTest {
     }
 
     /**
-     * Faults follow each other so fast that what Redis leaves open is reached: a replaced master and its successor vote
-     * in the same epoch; a replaced master starts again where it is alone; a winner that is replaced at once counts its
-     * votes again; votes of a former election come after the candidate decided to stand again and before it asked.
+     * A high fault rate reaches races that Redis allows:
+     *
+     * <ul>
+     *   <li>a replaced master and its successor vote in the same epoch;
+     *   <li>a replaced master restarts in isolation;
+     *   <li>a winner that is replaced immediately counts its votes again;
+     *   <li>votes from an earlier election arrive after the candidate has scheduled a new one, but before it requests
+     *       votes.
+     * </ul>
      */
     @Test
     void shouldHoldEverythingWhenFaultsComeFast() {

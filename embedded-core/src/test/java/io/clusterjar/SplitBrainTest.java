@@ -21,16 +21,16 @@ import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * The split brain of the Redis Cluster tutorial, with expectations to the millisecond: masters A, B, C, replicas A1,
- * B1, C1, and a client Z1 that stands on B's side of the cut. The clock stands still but for what the test lets pass.
+ * The split-brain scenario of the Redis Cluster tutorial, with exact timing: masters A, B and C, replicas A1, B1 and
+ * C1, and a client Z1 on B's side of the partition. The clock is frozen and advanced only by the test.
  */
 class SplitBrainTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(15);
 
-    /** Ten times a second a node looks for who has not answered. */
+    /** The interval of failure detection. */
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** One step of time between two writes of Z1. */
+    /** The interval between two writes of Z1. */
     private static final Duration STEP = Duration.ofMillis(100);
 
     private EmbeddedCluster cluster;
@@ -60,7 +60,7 @@ class SplitBrainTest {
                 .nodes(Set.of(new HostAndPort(a.host(), a.port())))
                 .clientConfig(
                         DefaultJedisClientConfig.builder().timeoutMillis(200).build())
-                .maxAttempts(50) // on a busy machine
+                .maxAttempts(50) // Tolerates a busy machine.
                 .maxTotalRetriesDuration(Duration.ofSeconds(30))
                 .build();
         ClientView view = cluster.clientView("z1").placeWith(b);
@@ -94,15 +94,16 @@ class SplitBrainTest {
         z1.set(bKeys.get(0), "overwritten by z1");
         long window = writeUntilRefused(accepted, "CLUSTERDOWN The cluster is down");
 
-        // B goes down in the first tick after its pings to both others have waited for the node timeout
+        // B reports the cluster as down in the first tick after its pings to both other masters have timed out.
         Instant downAt = cutAt.plusMillis(window);
         Instant waited = later(pingSent(b, a), pingSent(b, c)).plus(NODE_TIMEOUT);
         assertThat(downAt).isAfter(waited).isBeforeOrEqualTo(waited.plus(TICK).plus(STEP));
-        assertThat(window).isBetween(15_000L, 22_800L); // a ping waits at most half a node timeout before it is sent
+        assertThat(window).isBetween(15_000L, 22_800L); // The next ping is sent within half a node timeout.
         assertThatThrownBy(() -> z1.get(bKeys.get(0))).hasMessage("CLUSTERDOWN The cluster is down");
         assertThat(accepted).hasSizeGreaterThan(140);
 
-        // the majority: FAIL by quorum, then 500 ms and up to 499 by chance, no rank; then the votes at once
+        // The majority agrees on FAIL. B1 (rank 0) waits 500 ms plus up to 499 ms at random, then gets its votes
+        // immediately.
         assertThat(cluster.clock().advanceUntil(b1::isMaster, Duration.ofSeconds(12)))
                 .isTrue();
         assertThat(told("elected").minus(told("fail"))).isBetween(Duration.ofMillis(500), Duration.ofMillis(1_100));
@@ -129,10 +130,10 @@ class SplitBrainTest {
         Map<String, String> accepted = new LinkedHashMap<>();
         long window = writeUntilRefused(accepted, "NOREPLICAS Not enough good replicas to write.");
 
-        // min-replicas-max-lag is 10 s, counted from the last acknowledgement, which is at most 1 s old, and looked at
-        // each second
+        // min-replicas-max-lag is 10 s. It counts from the last acknowledgement, which is at most 1 s old, and is
+        // checked every second.
         assertThat(window).isBetween(9_000L, 12_000L);
-        assertThat(z1.get(keysOfB().get(0))).isEqualTo("before"); // reads go on until the node timeout
+        assertThat(z1.get(keysOfB().get(0))).isEqualTo("before"); // Reads succeed until the node timeout.
         cluster.await().fastForward().node(b).isClusterDown();
         assertThatThrownBy(() -> z1.get(keysOfB().get(0))).hasMessage("CLUSTERDOWN The cluster is down");
         cluster.await().fastForward().node(b1).isMaster();
@@ -143,10 +144,7 @@ class SplitBrainTest {
         assertOnlyLost(accepted);
     }
 
-    /**
-     * Lets Z1 write a new key of B each step until it is refused with {@code error}; after how many milliseconds that
-     * is.
-     */
+    /** Makes Z1 write one new key to B per step until it gets {@code error}, and returns the elapsed milliseconds. */
     private long writeUntilRefused(Map<String, String> accepted, String error) {
         Instant start = cluster.clock().now();
         for (int i = 0; ; i++) {
@@ -165,7 +163,7 @@ class SplitBrainTest {
         }
     }
 
-    /** After healing every key is as it was or as the majority wrote it, and nothing is left of what B accepted. */
+    /** Checks that every key has its original or the majority's value, and that all writes accepted by B are lost. */
     private void assertOnlyLost(Map<String, String> accepted) {
         assertThat(cluster.masterOf(keysOfB().get(0))).isSameAs(b1);
         Map<String, String> found = new LinkedHashMap<>();
@@ -177,7 +175,7 @@ class SplitBrainTest {
         assertThat(b.keyCount()).isEqualTo(b1.keyCount());
         assertThat(cluster.masters().stream().mapToLong(ClusterNode::keyCount).sum())
                 .isEqualTo(expected.size());
-        assertThat(z1.ping()).isEqualTo("PONG"); // the connection lived through it
+        assertThat(z1.ping()).isEqualTo("PONG"); // The connection survived.
     }
 
     private static List<String> keysOfB() {
@@ -193,7 +191,7 @@ class SplitBrainTest {
         return 5461 <= slot && slot <= 10922;
     }
 
-    /** When {@code from} sent the ping to {@code to} that waits for its answer. */
+    /** Returns the send time of the pending ping from {@code from} to {@code to}. */
     private static Instant pingSent(ClusterNode from, ClusterNode to) {
         String line = String.valueOf(from.execute("CLUSTER", "NODES"))
                 .lines()
@@ -204,7 +202,7 @@ class SplitBrainTest {
         return Instant.ofEpochMilli(Long.parseLong(line.split(" ")[4]));
     }
 
-    /** When B1's lane of the timeline tells of {@code kind} first. */
+    /** Returns the time of the first event of this kind in B1's timeline lane. */
     private Duration told(String kind) {
         Matcher line = Pattern.compile("\\{\"t\":(\\d+),\"kind\":\"" + kind + "\",\"lane\":\"" + b1.name() + "\"")
                 .matcher(cluster.timeline().jsonLines());

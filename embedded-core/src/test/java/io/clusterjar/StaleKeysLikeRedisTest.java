@@ -6,8 +6,10 @@ import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys whose time is over: when they are deleted for whom, and where in the stream that stands. */
-// Not beside 7.0: it served clients that wait by code of its own, which deleted such keys, and put SELECT before MULTI.
+/**
+ * Compares when expired keys are deleted, and where the deletion appears in the replication stream, with redis-server.
+ */
+// Not comparable with 7.0, whose separate code for blocked clients deleted such keys and put SELECT before MULTI.
 @BesideRedis(StreamLikeRedisTest.OPTIONS)
 class StaleKeysLikeRedisTest {
     private final RealRedis redis;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 
-/** What a builder takes and refuses, which ports are used, and what is left when a deployment is closed. */
+/** Tests builder validation, port allocation and the state after {@code close()}. */
 class StartAndCloseTest {
     static Stream<Arguments> badValues() {
         return Stream.of(
@@ -81,7 +81,7 @@ class StartAndCloseTest {
         }
     }
 
-    /** Masters ping their replicas every ten seconds: nothing may wait for it. */
+    /** The start must not wait for the master's periodic ping. */
     @Test
     void shouldBeReadyBeforeAnyPingWhenStandaloneNodesHaveReplicas() {
         try (EmbeddedRedis redis = EmbeddedRedis.builder()
@@ -93,7 +93,7 @@ class StartAndCloseTest {
         }
     }
 
-    /** As one says whose application is in a container. */
+    /** The usual setting when the application runs in a container. */
     @Test
     void shouldBeFoundAtTheLoopbackWhenNodesListenEverywhere() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()
@@ -101,7 +101,7 @@ class StartAndCloseTest {
                 .replicas(1)
                 .config("bind", "0.0.0.0")
                 .start()) {
-            cluster.clock().advance(Duration.ofSeconds(30)); // all have heard from all
+            cluster.clock().advance(Duration.ofSeconds(30)); // Lets gossip reach all nodes.
             ClusterNode master = cluster.node(0);
             assertThat(master.execute("INFO", "replication")).asString().contains("slave0:ip=127.0.0.1,");
             assertThat(cluster.node(1).execute("CLUSTER", "NODES"))

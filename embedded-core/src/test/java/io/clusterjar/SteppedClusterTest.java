@@ -57,7 +57,7 @@ class SteppedClusterTest {
         }
     }
 
-    /** Clients read from the replicas that they are told of. */
+    /** Clients read from the replicas that {@code CLUSTER SLOTS} lists. */
     @Test
     void shouldNameADeadReplicaToNobodyWhenThereIsOnlyOneMaster() {
         try (EmbeddedCluster cluster =
@@ -110,7 +110,7 @@ class SteppedClusterTest {
             }
 
             assertThat(livingNodes(cluster)).usingElementComparator(BY_IDENTITY).isEqualTo(living);
-            assertThat(cluster.clock().now()).isEqualTo(began); // no timer is waited for
+            assertThat(cluster.clock().now()).isEqualTo(began); // The reset waits for no timer.
         }
     }
 

@@ -11,17 +11,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a replica is sent, byte for byte, and when among the replies to clients. */
+/** Compares the replication stream with redis-server: its exact bytes, and its order relative to client replies. */
 @BesideRedis(StreamLikeRedisTest.OPTIONS)
 @Tag("once")
 class StreamLikeRedisTest {
     static final String OPTIONS = "--repl-ping-replica-period 3600 --repl-diskless-sync no --enable-debug-command yes "
-            // Valkey's own are others.
+            // Valkey has different defaults.
             + "--lazyfree-lazy-expire no --lazyfree-lazy-server-del no --lazyfree-lazy-user-del no";
 
     private static final String LAZILY =
             "z config set lazyfree-lazy-server-del yes lazyfree-lazy-user-del yes lazyfree-lazy-expire yes; ";
-    /** What {@code DUMP} says of a string. */
+    /** The {@code DUMP} payload of a string. */
     static final String PAYLOAD = "\"\\x00\\x01v\\x09\\x00\\x41\\xfa\\x9f\\x7e\\x4d\\xbe\\xe9\\x7f\"";
 
     private final RealRedis redis;
@@ -36,7 +36,7 @@ class StreamLikeRedisTest {
         assertThat(play(ours.port(), script)).isEqualTo(play(redis.port(), script));
     }
 
-    /** On a busy machine a key may be stale before it should be, at one of both; what is wrong is so each time. */
+    /** Compares with retries, because a key can expire too early on a busy machine. A real difference persists. */
     static void compareStale(RealRedis redis, EmbeddedRedis ours, String steps) throws IOException {
         String script = "r !replica; z debug set-active-expire 0; " + steps + "; z debug set-active-expire 1";
         List<String> own = play(ours.port(), script);
@@ -48,7 +48,7 @@ class StreamLikeRedisTest {
         assertThat(own).isEqualTo(theirs);
     }
 
-    /** What was seen, but for times. */
+    /** Runs a script and returns its output without timestamps. */
     static List<String> play(int port, String script) throws IOException {
         return Conversation.of(port, script).stream()
                 .map(line -> line.replaceAll("(?<!\\d)1\\d{12}(?!\\d)", "TIME"))
@@ -70,18 +70,18 @@ class StreamLikeRedisTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                // a stale key goes
+                // An expired key is removed
                 "a set x foo px 1; a debug sleep 0.02; a watch x; a swapdb 0 1",
                 "a set x foo px 1; a debug sleep 0.02; a watch x; a flushdb async",
                 "a set x foo px 1; a debug sleep 0.02; a watch x; b del x",
                 "a set x foo px 1; a debug sleep 0.02; a watch x; a get x",
-                // a stale key comes, or another one
+                // An expired key appears or is replaced
                 "a select 1; a set x foo px 1; a select 0; a debug sleep 0.02; a watch x; a swapdb 0 1",
                 "a set x foo px 1; a select 1; a set x bar px 1; a select 0; a debug sleep 0.02; a watch x; "
                         + "a swapdb 0 1",
                 "a select 1; a set x foo px 1; a select 0; a debug sleep 0.02; a watch x; a swapdb 0 1; a swapdb 0 1",
                 "a select 1; a set x foo px 1; a select 0; a debug sleep 0.02; a watch x; a swapdb 0 1; b set x new",
-                // these are changes
+                // These count as modifications
                 "a set x foo; a select 1; a set x bar px 1; a select 0; a debug sleep 0.02; a watch x; a swapdb 0 1",
                 "a set x foo px 1; a select 1; a set x bar; a select 0; a debug sleep 0.02; a watch x; a swapdb 0 1",
                 "a set x foo px 20; a watch x; a debug sleep 0.05",

@@ -23,7 +23,7 @@ class TimelineTest {
         return EmbeddedCluster.builder().masters(3).replicas(1).startStepped(seed);
     }
 
-    /** A master is cut off, replaced, and comes back as a replica. */
+    /** Isolates a master until it is replaced, then lets it rejoin as a replica. */
     private static void splitAndHeal(EmbeddedCluster cluster) {
         ClusterNode old = cluster.node(1);
         Fault cut = cluster.network().isolate(old);
@@ -62,7 +62,7 @@ class TimelineTest {
             Locale.setDefault(Locale.ROOT);
             String told = cluster.timeline().ascii(120);
 
-            Locale.setDefault(Locale.forLanguageTag("ar-EG")); // which has digits of its own
+            Locale.setDefault(Locale.forLanguageTag("ar-EG")); // This locale has non-ASCII digits.
 
             assertThat(cluster.timeline().ascii(120)).isEqualTo(told).contains("00:00.");
         } finally {
@@ -133,7 +133,7 @@ class TimelineTest {
             cluster.node(1).clock().skew(Duration.ofHours(-1));
             cluster.node(2).clock().skew(Duration.ofHours(-1));
             cluster.node(3).execute("CLUSTER", "FAILOVER", "TAKEOVER");
-            cluster.clock().advance(Duration.ofMillis(10)); // so that the next one knows of the epoch
+            cluster.clock().advance(Duration.ofMillis(10)); // Lets the next node learn the new epoch.
             cluster.node(4).execute("CLUSTER", "FAILOVER", "TAKEOVER");
             cluster.clock().advance(Duration.ofMillis(10));
 

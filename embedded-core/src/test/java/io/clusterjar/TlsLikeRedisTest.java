@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** TLS beside real servers: what its parameters answer, whom clients are sent to, and that both follow each other. */
+/** Compares TLS parameters and announced ports with redis-server, and tests interoperability over TLS. */
 @Tag("once")
 class TlsLikeRedisTest {
     private static KeyRing ring;
@@ -34,7 +34,7 @@ class TlsLikeRedisTest {
         "CONFIG SET tls-cert-file missing",
         "CONFIG SET tls-port FREE",
         "CONFIG SET tls-cert-file CERT tls-key-file KEY",
-        "CONFIG SET tls-port FREE", // nobody to trust
+        "CONFIG SET tls-port FREE", // No CA is configured yet.
         "CONFIG SET tls-ca-cert-file CA",
         "CONFIG SET tls-port TAKEN",
         "CONFIG GET tls-port",
@@ -43,7 +43,7 @@ class TlsLikeRedisTest {
         "INFO",
         "CONFIG SET tls-cert-file missing",
         "CONFIG SET tls-key-file CA",
-        "CONFIG SET tls-key-file CLIENTKEY", // of another certificate
+        "CONFIG SET tls-key-file CLIENTKEY", // The key of another certificate.
         "CONFIG SET tls-cert-file \"\"",
         "CONFIG SET tls-ca-cert-file \"\"",
         "CONFIG SET tls-ca-cert-dir missing",
@@ -96,7 +96,7 @@ class TlsLikeRedisTest {
         return new RespClient(ring.clientContext().getSocketFactory().createSocket("127.0.0.1", port));
     }
 
-    // ---- parameters
+    // ---- Parameters
 
     @Test
     void shouldTakeAndRefuseParametersAsRedis() throws IOException {
@@ -152,7 +152,7 @@ class TlsLikeRedisTest {
         }
     }
 
-    /** A real server goes on naming one that was closed, without a port. */
+    /** Returns the listener lines. Omits closed listeners, which redis-server still lists without a port. */
     private static String doors(String info) {
         return info.lines()
                 .filter(line -> line.startsWith("tcp_port") || line.contains(",port="))
@@ -160,7 +160,7 @@ class TlsLikeRedisTest {
                 .toString();
     }
 
-    // ---- where clients are sent
+    // ---- Announced ports
 
     @Test
     void shouldNameTheDoorsThatAClientCanUse() throws IOException {
@@ -210,7 +210,7 @@ class TlsLikeRedisTest {
         };
     }
 
-    /** What clients of the first node are told, at its door without TLS and at the one with it. */
+    /** Returns the topology that the first node reports on its plain port and on its TLS port. */
     private static String views(List<Integer> plain, List<Integer> tls) throws IOException {
         StringBuilder shown = new StringBuilder();
         for (boolean secured : new boolean[] {false, true}) {
@@ -235,7 +235,7 @@ class TlsLikeRedisTest {
         return text.lines().sorted().toList().toString();
     }
 
-    // ---- one of each
+    // ---- Interoperability
 
     private static EmbeddedRedis ours() {
         return EmbeddedRedis.builder()
@@ -252,7 +252,7 @@ class TlsLikeRedisTest {
         return words.toArray(String[]::new);
     }
 
-    /** The snapshots of 8.0 are too new for 7.2. */
+    /** Omits Redis 8.0, whose RDB format is too new for 7.2. */
     @ParameterizedTest
     @EnumSource(
             value = RealServer.class,
@@ -271,7 +271,7 @@ class TlsLikeRedisTest {
         }
     }
 
-    /** Our snapshots are too new for 7.0. */
+    /** Omits Redis 7.0, which cannot read the RDB format of 7.2. */
     @ParameterizedTest
     @EnumSource(
             value = RealServer.class,

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that come by TLS over real sockets, in good order and in bad. */
+/** Tests TLS clients over real sockets. */
 class TlsTest {
     private static final String PONG = "+PONG\r\n";
 
@@ -64,7 +64,7 @@ class TlsTest {
         }
     }
 
-    // ---- in good order
+    // ---- Normal operation
 
     @Test
     void shouldTakeAndGiveWhatFillsManyRecords() throws IOException {
@@ -75,7 +75,7 @@ class TlsTest {
         }
     }
 
-    /** As a hook does at the end of the JVM, beside the test's own close. Many files take long to delete. */
+    /** Models a shutdown hook that races with {@code close()}. The extra files make the deletion slow. */
     @Test
     void shouldThrowItsCertificatesAwayForTwoWhoCloseAtOnce() throws IOException {
         KeyRing ring = KeyRing.make(List.of("localhost"));
@@ -164,10 +164,10 @@ class TlsTest {
         }
     }
 
-    /** OpenSSL calls it an error when a stream ends without that; Java does not tell. */
+    /** OpenSSL reports a missing {@code close_notify} as an error. Java does not, so the test reads the raw record. */
     @Test
     void shouldTellAClientThatNothingFollowsWhenItIsKilled() throws IOException {
-        startWith("tls-protocols", "TLSv1.2"); // there a record shows what it is
+        startWith("tls-protocols", "TLSv1.2"); // TLS 1.2 does not encrypt the record type.
         try (Socket plain = new Socket("127.0.0.1", redis.port());
                 Socket socket = redis.tls()
                         .sslContext()
@@ -181,7 +181,7 @@ class TlsTest {
         }
     }
 
-    // ---- in bad order
+    // ---- Failures
 
     @ParameterizedTest
     @ValueSource(strings = {"PING\r\n", "*1\r\n$4\r\nPING\r\n", "\u0016\u0003\u0001\u0000\u0005hello", ""})
@@ -207,7 +207,7 @@ class TlsTest {
         awaitNobody();
     }
 
-    /** As Redis, which has it from OpenSSL. */
+    /** Like Redis with OpenSSL. */
     @Test
     void shouldRefuseToShakeHandsAgain() throws IOException {
         startWith("tls-protocols", "TLSv1.2");
@@ -223,14 +223,14 @@ class TlsTest {
         assertServes();
     }
 
-    /** Of another deployment, which neither knows. */
+    /** Returns a client context from an unrelated CA, so that neither side trusts the other. */
     private static SSLContext strangers() {
         KeyRing ring = KeyRing.make(List.of());
         ring.delete();
         return ring.clientContext();
     }
 
-    /** Believes everybody, and has nothing to show. */
+    /** Returns a client context that trusts every server and has no certificate. */
     private static SSLContext anonymous() throws NoSuchAlgorithmException, KeyManagementException {
         SSLContext context = SSLContext.getInstance("TLS");
         X509TrustManager everybody = new X509TrustManager() {
@@ -293,7 +293,7 @@ class TlsTest {
         assertServes();
     }
 
-    // ---- its life
+    // ---- Lifecycle
 
     @Test
     void shouldBeWhereItWasAfterARestartAndAReset() throws IOException {
@@ -309,14 +309,14 @@ class TlsTest {
 
     @Test
     void shouldTakeACertificateThatHasReplacedTheOldOneInItsFile() throws IOException {
-        startWith("tls-auth-clients", "no"); // it would not know those who trust the new one
+        startWith("tls-auth-clients", "no"); // The node would not trust the new CA's client certificate.
         ClusterNode node = redis.initialMaster();
         String file = String.valueOf(((List<?>) node.execute("CONFIG", "GET", "tls-cert-file")).get(1));
         String keyFile = String.valueOf(((List<?>) node.execute("CONFIG", "GET", "tls-key-file")).get(1));
         KeyRing other = KeyRing.make(List.of("localhost"));
         Files.copy(other.serverFile(), Path.of(file), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(other.serverKeyFile(), Path.of(keyFile), StandardCopyOption.REPLACE_EXISTING);
-        assertServes(); // nobody has told it
+        assertServes(); // The files are not reloaded before CONFIG SET.
         node.execute("CONFIG", "SET", "tls-cert-file", file);
         try (SSLSocket socket = open(other.clientContext())) {
             assertThatCode(socket::startHandshake).doesNotThrowAnyException();

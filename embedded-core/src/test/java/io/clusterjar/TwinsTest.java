@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** Types of the front that stand for types of the rooms below: each value means what it says. */
+/** Checks that the public enums map to their internal counterparts. */
 class TwinsTest {
     @Test
     void shouldMeanThePlaneOfThatNameWhenAPlaneIsNamed() {

@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes here and three in another JVM are one cluster, which outlives the other JVM. */
+/** Forms one cluster from three nodes in each of two JVMs, and checks that it survives the loss of one JVM. */
 @Tag("once")
 @Tag("slow")
 class TwoJvmsTest {
-    /** Two of the six nodes are replicas then. */
+    /** The other two nodes become replicas. */
     private static final int MASTERS = 4;
 
     private static EmbeddedCluster nodes() {
@@ -30,11 +30,11 @@ class TwoJvmsTest {
                 .unformed(3)
                 .openBus()
                 .nodeTimeout(Duration.ofMillis(1000))
-                .config("cluster-replica-no-failover", "yes") // until there is a reason, however busy the machine is
+                .config("cluster-replica-no-failover", "yes") // Prevents an early failover on a busy machine.
                 .start();
     }
 
-    /** The other JVM: starts its nodes, says where, and lives until it is killed. */
+    /** Starts three nodes, prints their addresses and runs until it is killed. */
     static final class Other {
         private Other() {}
 
@@ -54,7 +54,7 @@ class TwoJvmsTest {
         }
     }
 
-    /** The id of each master with its epoch, from what CLUSTER NODES says. */
+    /** Returns the ID and epoch of each master in the output of {@code CLUSTER NODES}. */
     private static Set<String> epochs(String nodes) {
         return nodes.lines()
                 .map(line -> line.split(" "))
@@ -94,7 +94,7 @@ class TwoJvmsTest {
             call(there[1], "CLUSTER REPLICATE " + here.node(0).id());
             here.await().until("the other JVM serves", () -> call(there[0], "CLUSTER INFO")
                     .contains("state:ok"));
-            // Until then who asks for votes may name an epoch of its master that is over, and get none, as in Redis.
+            // Until then a candidate could send a stale config epoch and get no votes, as in Redis.
             here.await().until("all agree about the epochs of masters", () -> {
                 Set<String> epochs = epochs(call(there[0], "CLUSTER NODES"));
                 return epochs.stream()

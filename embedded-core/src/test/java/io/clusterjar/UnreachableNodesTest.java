@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** A machine that cannot be reached takes no connections: clients over real sockets end by their connect time-out. */
+/** Checks that connection attempts to an unreachable node end with the client's connect timeout. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows refuses connections to a full backlog")
 class UnreachableNodesTest {
@@ -83,10 +83,11 @@ class UnreachableNodesTest {
                 return jedis.ping();
             }
         });
-        assertOutOfReach(redis.port()); // takes longer than the other needs to begin
+        assertOutOfReach(redis.port()); // Also gives the other client time to start connecting.
         assertThat(late).isNotDone();
         cut.close();
-        assertThat(late.get()).isEqualTo("PONG"); // with the next attempt of its kernel, a second after the first
+        // Succeeds with the SYN retransmission, one second after the first attempt.
+        assertThat(late.get()).isEqualTo("PONG");
     }
 
     @Test

@@ -26,9 +26,9 @@ class UnreplicatedTailTest {
     }
 
     /**
-     * What is read after a master took a write that no replica got, and died.
+     * Crashes a master after an unreplicated write, and returns the value after the failover.
      *
-     * @param healedAfter when replication is possible again, before anybody stood for election
+     * @param healedAfter the time from the crash until the replication link heals, which is before any election
      */
     private static String valueAfterFailover(CrashMode mode, Duration healedAfter) {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder()

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares {@code used_memory} with figures that were observed on Redis 7.2.8. */
+/** Compares {@code used_memory} with values measured on Redis 7.2.8. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UsedMemoryEstimateTest {
     private final EmbeddedRedis standalone = EmbeddedRedis.builder().start();

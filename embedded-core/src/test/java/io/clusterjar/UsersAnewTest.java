@@ -9,7 +9,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
-/** What a test does to users is gone with the next one. */
+/** Checks that {@code reset()} undoes ACL changes. */
 class UsersAnewTest {
     @Test
     void shouldForgetWhatWasSavedToTheFileWhenReset() {

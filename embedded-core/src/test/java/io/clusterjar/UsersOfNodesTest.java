@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Users that nodes begin with, and those that nodes are to each other. */
+/**
+ * Tests ACL users from the configuration and from ACL files, and the users with which nodes authenticate to each other.
+ */
 class UsersOfNodesTest {
     private static final String ALICE = "alice on >secret ~cart:* +@read";
 
@@ -172,7 +174,7 @@ class UsersOfNodesTest {
                 .config("masterauth", "pass")
                 .start()) {
             ClusterNode old = cluster.masterOfSlot(0);
-            old.execute("FLUSHALL"); // something that goes over the stream
+            old.execute("FLUSHALL"); // Any replicated write will do.
             cluster.await().replicated();
             ClusterNode successor = cluster.replicasOf(old).get(0);
             assertThat(old.execute("CLIENT", "LIST", "TYPE", "replica"))

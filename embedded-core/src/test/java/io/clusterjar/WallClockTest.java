@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
-/** Clients say dates by the machine's clock, so a new deployment must not be behind it. */
+/** Clients compute absolute expiry times from the system clock, so a new deployment's clock must not lag behind it. */
 class WallClockTest {
     private static final int TRIES = 300;
     private static final long LATER_MS = 10_000;
