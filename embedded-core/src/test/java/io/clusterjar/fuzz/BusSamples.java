@@ -7,7 +7,7 @@ import io.clusterjar.gossip.GossipEntry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A packet of each type that nodes of a cluster send each other. */
+/** One encoded cluster bus packet of each type. */
 final class BusSamples {
     private static final List<byte[]> ALL = make();
 

@@ -1,6 +1,6 @@
 package io.clusterjar.fuzz;
 
-/** Requests for which it matters who sends them: transactions, waiting, publishing. */
+/** Request templates that involve several clients: transactions, blocking commands and Pub/Sub. */
 final class ClientRequests {
     static final String WORDS = """
             key: a b c
@@ -39,7 +39,7 @@ final class ClientRequests {
             RESET ; HELLO 4
             """;
 
-    /** Consumers are made first: before 7.2, one that waited was made when it got something. */
+    /** Creates consumers first, because before 7.2 a blocked consumer was created only when it received an entry. */
     static final String BLOCKING = """
             1: BLPOP $key ( $key )? 0 ; RPUSH $key ( $element )+ ; LRANGE $key 0 -1 ; 1:
             1: BRPOP $key $key 0 ; 2: BLPOP $key 0 ; LPUSH $key ( $element )+ ; 1: ; 2:

@@ -1,6 +1,6 @@
 package io.clusterjar.fuzz;
 
-/** Requests on hashes, lists and sets. */
+/** Request templates for hashes, lists and sets. */
 final class CollectionRequests {
     static final String HASH_WORDS = """
             field: f g h 1 2 -3 01 "" "field with \\r\\n" f5 f6 f7 f8 f9 ffffffffffffffffffffffffffffffffffffffff

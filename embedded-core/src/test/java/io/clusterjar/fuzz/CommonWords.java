@@ -1,10 +1,10 @@
 package io.clusterjar.fuzz;
 
-/** Words that every group may draw. */
+/** Argument pools shared by all request groups. */
 final class CommonWords {
     /**
-     * Pools as {@link RequestGroup} reads them. Times to live are over at once or last for the whole run: both clocks
-     * go on. Nothing that is wrong is a small positive number, which would make a time to live that ends in between.
+     * Pools in the format of {@link RequestGroup}. Both clocks keep running, so a TTL either expires immediately or
+     * outlasts the run. No invalid argument is a small positive number, which could become a TTL that expires mid-run.
      */
     static final String POOLS = """
             key: a b c d {e}1

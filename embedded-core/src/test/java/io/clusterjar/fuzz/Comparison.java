@@ -1,18 +1,18 @@
 package io.clusterjar.fuzz;
 
-/** How the replies to a request are compared. */
+/** The way in which the replies to a request are compared. */
 enum Comparison {
     /** Byte for byte. */
     EXACT,
-    /** The parts of arrays, sets and maps may come in any order. */
+    /** The elements of arrays, sets and maps may be in any order. */
     UNORDERED,
-    /** As {@link #UNORDERED}, but byte for byte in episodes in which every collection is in its packed encoding. */
+    /** Like {@link #UNORDERED}, but exact in episodes in which every collection has a packed encoding. */
     PACKED,
-    /** Chance decides: the same shape, and nothing in ours that the reply before did not have. */
+    /** A random reply: it must have the same shape, and contain only elements of the previous reply. */
     RANDOM,
-    /** A number that may differ by as much as the two clocks and the way to both servers do. */
+    /** A number that may differ by clock skew and latency. */
     TIME,
-    /** Not at all. */
+    /** Not compared. */
     NONE;
 
     static Comparison of(char mark) {

@@ -51,11 +51,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Damaged bytes for whatever reads bytes that come from a disk or from others: each is read, or refused in the way that
- * is meant for it, at once, and without memory for what the bytes only claim.
+ * Feeds corrupt input to every decoder of disk and network data. A decoder must accept it or throw its designated
+ * exception, promptly and without allocating memory for lengths that the input merely declares.
  *
- * <p>{@code -Dclusterjar.test.inputs=10000000} says how many inputs are tried in all (else it goes on for a second),
- * {@code -Dclusterjar.test.fuzz.seed} from which seed on.
+ * <p>{@code -Dclusterjar.test.inputs=10000000} sets the total number of inputs (by default each decoder runs for 500
+ * ms), and {@code -Dclusterjar.test.fuzz.seed} the first seed.
  */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 @Tag("once")
@@ -66,7 +66,7 @@ class DecodersFuzzTest {
     private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long NOW_MS = 1_700_000_000_000L;
 
-    /** What a decoder may take for each byte that is there: a compressed one may stand for a hundred. */
+    /** Allowed allocation per input byte. A compressed byte may expand a hundredfold. */
     private static final long BYTES_FOR_EACH = 1000;
 
     private static final long BYTES_FOR_ALL = 512 * 1024;
@@ -79,9 +79,8 @@ class DecodersFuzzTest {
     private static final List<byte[]> NODES = new ArrayList<>();
     private static byte[] functions = {};
 
-    /** Who reads bytes. */
     enum Decoder {
-        /** A file, or what a master sends: in pieces. */
+        /** An RDB file or a full synchronisation. */
         RDB {
             @Override
             List<byte[]> samples() {
@@ -95,7 +94,7 @@ class DecodersFuzzTest {
                 new RdbReader(Source.of(bytes), loader, EncodingLimits.DEFAULT).read();
             }
         },
-        /** What a client restores: a good checksum proves nothing. What is taken has to be sound. */
+        /** A {@code RESTORE} payload with a valid checksum. An accepted value must be consistent. */
         DUMP {
             @Override
             List<byte[]> samples() {
@@ -117,7 +116,6 @@ class DecodersFuzzTest {
                 return signed(bytes) ? DumpPayload.decode(bytes, EncodingLimits.DEFAULT) : null;
             }
         },
-        /** Libraries of functions. */
         FUNCTIONS {
             @Override
             List<byte[]> samples() {
@@ -132,7 +130,6 @@ class DecodersFuzzTest {
                 }
             }
         },
-        /** {@code nodes.conf}. */
         NODES_CONF {
             @Override
             List<byte[]> samples() {
@@ -145,7 +142,6 @@ class DecodersFuzzTest {
                 NodesFile.read(NodesFile.write(state), "nodes.conf", NOW_MS, (slot, former) -> {});
             }
         },
-        /** The cluster bus. */
         BUS {
             @Override
             List<byte[]> samples() {
@@ -163,7 +159,7 @@ class DecodersFuzzTest {
                 }
             }
         },
-        /** Requests of clients, and the stream of a master. */
+        /** Client requests and the replication stream. */
         REQUESTS {
             @Override
             List<byte[]> samples() {
@@ -178,7 +174,7 @@ class DecodersFuzzTest {
                 while (parser.next() != null) {}
             }
         },
-        /** What a master answers a replica, and any server a client. */
+        /** Replies to a client or a replica. */
         REPLIES {
             @Override
             List<byte[]> samples() {
@@ -196,7 +192,7 @@ class DecodersFuzzTest {
 
         abstract List<byte[]> samples();
 
-        /** Reads bytes; what may be thrown says {@link #refuses}. */
+        /** Decodes the bytes. {@link #refuses} lists the permitted exceptions. */
         abstract void read(byte[] bytes);
 
         static boolean refuses(RuntimeException thrown) {
@@ -207,7 +203,7 @@ class DecodersFuzzTest {
         }
     }
 
-    /** Ends a payload as it has to be; whether it is long enough for that. */
+    /** Writes a valid footer. Returns false if the payload is too short for one. */
     private static boolean signed(byte[] payload) {
         int end = payload.length - 8;
         if (end < 3) {
@@ -299,7 +295,7 @@ class DecodersFuzzTest {
         assertThat(refused).isPositive();
     }
 
-    /** Whether it was read, not refused. */
+    /** Returns true if the input was accepted, and false if it was rejected. */
     private static boolean tried(Decoder decoder, byte[] bytes, String which) {
         byte[] given = bytes.clone();
         long allocated = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());

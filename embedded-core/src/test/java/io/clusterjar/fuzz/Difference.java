@@ -1,15 +1,15 @@
 package io.clusterjar.fuzz;
 
 /**
- * Where the two servers part.
+ * A difference between the two servers.
  *
- * @param index of the step after which it was seen
- * @param what the request, or what was looked at
+ * @param index the step after which it was detected
+ * @param what the request, or the state that was compared
  */
 record Difference(int index, String what, String theirs, String ours) {
     private static final int KIND_LENGTH = 14;
 
-    /** What makes two differences one and the same bug, most likely. */
+    /** Returns a signature that groups differences with the same likely cause. */
     String kind() {
         return what.replaceFirst("^client [0-9]: ", "").split(" ")[0] + " " + kind(theirs) + " " + kind(ours);
     }

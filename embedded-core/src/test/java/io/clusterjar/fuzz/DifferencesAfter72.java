@@ -14,41 +14,36 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Where other servers than that of {@link DifferencesOf70} answer otherwise than 7.2, which we are: what the random
- * comparison excuses beside them beyond {@link KnownDifferences}, and what it does not ask them, because the data would
- * differ from there on.
+ * Differences between Redis 7.2, which the embedded node implements, and other servers, beyond those in
+ * {@link DifferencesOf70} and {@link KnownDifferences}. The fuzzer tolerates some, and skips the requests after which
+ * the data would diverge.
  */
 final class DifferencesAfter72 {
     /**
-     * Not asked of both: the id {@code +} of XREAD; and negative offsets of ranges, which count from the end since 7.4,
-     * by mistake (redis/redis 12450, 14043).
+     * Skipped for Redis 8 and Valkey: the XREAD ID {@code +}, and negative range offsets, which by mistake count from
+     * the end since 7.4 (redis/redis#12450, #14043).
      */
     private static final Pattern NOT_ASKED = words("XREAD.* \\+( .*)?|ZR.* LIMIT -[0-9].*");
 
-    /**
-     * LSET keeps the lower half of an index since 7.2 (redis/redis 11303, 15402): what was out of range may be within.
-     */
+    /** Since 7.2, LSET truncates its index to 32 bits, which can bring it into range (redis/redis#11303, #15402). */
     private static final Pattern NOT_ASKED_OF_70 = words("LSET \\S+ -?[0-9]{10,} .*");
 
     /**
-     * Asked of 7.2 only: a group's {@code ENTRIESREAD} beyond what was added. 7.2.6 corrects some of it (redis/redis
-     * 13338), 8.0 more, the others nothing.
+     * Sent only to 7.2: an {@code ENTRIESREAD} above the number of added entries. 7.2.6 corrects some cases
+     * (redis/redis#13338), 8.0 more, and the other servers none.
      */
     private static final Pattern ENTRIES_READ = words(".*\\bENTRIESREAD\\b.*");
 
     /**
-     * Redis 8 reads numbers with another library: no hexadecimal digits, no blanks before, no overflow to infinity, and
-     * no empty text as the cursor of a SCAN.
+     * Redis 8 parses numbers with another library. It rejects hexadecimal, leading spaces, overflow to infinity and an
+     * empty SCAN cursor.
      */
     private static final Pattern NOT_ASKED_OF_REDIS = words(".*(\\b0x|\" [0-9]|1e400).*|SCAN \"\\\\x00\".*");
 
-    /** Redis 8 flushes in the background and lets the client wait meanwhile, so that what it sends next comes late. */
+    /** Redis 8 blocks the client during a background flush, which delays its next requests. */
     private static final Pattern NOT_ASKED_OF_OTHER_CLIENTS_OF_REDIS = words("FLUSH(DB|ALL)\\b.*");
 
-    /**
-     * Valkey deletes at once what is set with a time that is over, and tells that it expired; and refuses types that do
-     * not exist.
-     */
+    /** Valkey immediately expires a key that is set with a past time, and rejects unknown types in SCAN. */
     private static final Pattern NOT_ASKED_OF_VALKEY = words("(SET|GETEX|RESTORE) .* (EXAT|PXAT|ABSTTL).*"
             + "|P?EXPIRE(AT)? \\S+ (-\\d+|[0-9]{1,12})\\b.*|SCAN .*\\bTYPE\\b.*");
 
@@ -60,7 +55,7 @@ final class DifferencesAfter72 {
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     }
 
-    /** Those of {@code steps} that are asked beside {@code server}. */
+    /** Returns the steps that can be compared with {@code server}. */
     static List<Step> asked(RealServer server, List<Step> steps) {
         if (server == REDIS_7_2) {
             return steps;
@@ -72,7 +67,7 @@ final class DifferencesAfter72 {
                     step.isGathering() ? "" : Bytes.text(step.words()[0]).toUpperCase(Locale.ROOT);
             boolean spoils = queueing[step.client()] && (command.equals("MULTI") || command.equals("WATCH"));
             if (avoids(server, step) || (server == VALKEY_8_1 && spoils)) {
-                continue; // Valkey discards a transaction with a nested MULTI or WATCH, since 8.1
+                continue; // since 8.1, Valkey aborts a transaction on a nested MULTI or WATCH
             }
             queueing[step.client()] = switch (command) {
                 case "MULTI" -> true;
@@ -104,7 +99,7 @@ final class DifferencesAfter72 {
         return NOT_ASKED.matcher(line).matches() || own.matcher(line).matches();
     }
 
-    /** Whether 7.2 answers {@code ours} where {@code server} answers {@code theirs}. */
+    /** Returns true if the two replies differ in a known way. */
     static boolean excuses(RealServer server, Step step, byte[] theirs, byte[] ours) {
         if (server == REDIS_7_2 || step.isGathering()) {
             return false;
@@ -115,7 +110,7 @@ final class DifferencesAfter72 {
                         server, RespText.line(step.words()), RespText.show(theirs), RespText.show(ours));
     }
 
-    /** Redis 8 shows coordinates with as few digits as tell them apart; before, they had 17 behind the point. */
+    /** Redis 8 prints coordinates in their shortest form; earlier versions print 17 decimal places. */
     static boolean nearlySameNumbers(byte[] theirs, byte[] ours) {
         List<String> a = Replies.parts(theirs);
         List<String> b = Replies.parts(ours);
@@ -139,12 +134,12 @@ final class DifferencesAfter72 {
         }
     }
 
-    /** Whether 7.2 sends {@code ours} to a client where {@code server} sends {@code theirs}. */
+    /** Returns true if the two pushed messages differ in a known way. */
     static boolean excusesMessage(RealServer server, byte[] theirs, byte[] ours) {
         return server != REDIS_7_2 && DifferencesOf70.excusesMessage(theirs, ours);
     }
 
-    /** Whether 7.2 sends {@code ours} to its replicas where {@code server} sends {@code theirs}. */
+    /** Returns true if the two propagated commands differ in a known way. */
     static boolean excusesPropagation(RealServer server, String theirs, String ours) {
         return server != REDIS_7_2
                 && (DifferencesOf70.excusesPropagation(theirs, ours)
@@ -153,8 +148,7 @@ final class DifferencesAfter72 {
     }
 
     /**
-     * What {@code server} sends to its replicas, less what 7.2 does not, or otherwise: a reading group's counter, which
-     * since 7.4 follows each XREADGROUP that acknowledges (redis/redis 12898).
+     * Removes the XGROUP SETID that, since 7.4, is propagated after each XREADGROUP without NOACK (redis/redis#12898).
      */
     static List<String> known(RealServer server, List<String> sent) {
         return server == REDIS_7_2
@@ -164,7 +158,7 @@ final class DifferencesAfter72 {
                         .toList();
     }
 
-    /** Whether digests of sorted sets are made of other texts of the same scores. */
+    /** Returns true if the server formats scores differently in sorted set digests. */
     static boolean digestsScoresOtherwise(RealServer server) {
         return server == REDIS_7_0;
     }

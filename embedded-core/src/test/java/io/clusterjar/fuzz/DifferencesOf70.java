@@ -6,25 +6,25 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Where a Redis 7.0, which tests may find installed, answers otherwise than 7.2, which we are. All that the random
- * comparison excuses stands here, with its reason. What it does not ask at all, for there the two part for good:
+ * Differences between Redis 7.0 and 7.2 that the fuzzer tolerates. It never generates these cases, in which the data
+ * would diverge:
  *
  * <ul>
- *   <li>XCLAIM, XAUTOCLAIM and a waiting XREADGROUP of a consumer that does not exist: 7.2 makes it in any case;
- *   <li>XSETID with an id below one that was deleted: 7.2 refuses it;
- *   <li>a transaction that fills two keys for which one client waits: 7.2 runs the waiting command again, so that the
- *       first of its own keys wins, 7.0 served the key that was filled first;
- *   <li>ranges by name among different scores: no version promises an order.
+ *   <li>XCLAIM, XAUTOCLAIM and a blocking XREADGROUP for an unknown consumer: 7.2 always creates the consumer.
+ *   <li>XSETID with an ID below a deleted one: 7.2 rejects it.
+ *   <li>A transaction that fills two keys on which one client is blocked: 7.2 re-executes the command and serves its
+ *       first key, whereas 7.0 serves the key that was filled first.
+ *   <li>Lexicographic ranges over different scores: the order is unspecified.
  * </ul>
  *
- * <p>Nor what a real server does not tell its replicas, so that ours part from their master as its would: a BITFIELD
- * whose overflow fails, but which has made the string longer; a PFADD that finds damage after it has changed something;
- * negative zeros among the scores of small sorted sets.
+ * <p>It also avoids changes that Redis does not replicate faithfully, on which embedded replicas diverge in the same
+ * way: a BITFIELD that fails on overflow after extending the string, a PFADD that detects corruption after a change,
+ * and negative zero scores in small sorted sets.
  */
 final class DifferencesOf70 {
     private DifferencesOf70() {}
 
-    /** Whether 7.2 answers {@code ours} where 7.0 answers {@code theirs}. */
+    /** Returns true if the two replies differ in a known way. */
     static boolean excuses(Step step, byte[] theirs, byte[] ours) {
         if (step.isGathering()) {
             return false;
@@ -42,20 +42,17 @@ final class DifferencesOf70 {
                 || command.equals("EXEC");
     }
 
-    /** Whether 7.2 sends {@code ours} where 7.0 sends {@code theirs}. */
+    /** Returns true if the two pushed messages differ in a known way. */
     static boolean excusesMessage(byte[] theirs, byte[] ours) {
         return sameNumbers(theirs, ours) || groupHasGone(RespText.show(theirs), RespText.show(ours));
     }
 
-    /** Whether 7.2 sends {@code ours} to its replicas where 7.0 sends {@code theirs}. */
+    /** Returns true if the two propagated commands differ in a known way. */
     static boolean excusesPropagation(String theirs, String ours) {
         return servedMove(theirs, ours) || setAtMillisecond(theirs, ours);
     }
 
-    /**
-     * A SET whose time is a date in milliseconds goes out as the client said it since 7.2; before, its other options
-     * were left out.
-     */
+    /** Since 7.2, a SET with PXAT is propagated verbatim. Before, its other options were dropped. */
     private static boolean setAtMillisecond(String theirs, String ours) {
         return theirs.matches("[0-9]+: SET .* PXAT [0-9]+")
                 && ours.matches("(?i)[0-9]+: SET .* PXAT [0-9]+.*")
@@ -63,12 +60,12 @@ final class DifferencesOf70 {
                 && ours.contains(theirs.substring(theirs.lastIndexOf(' ') + 1));
     }
 
-    /** A BLMOVE that had waited was told in lower case; since 7.2 it is run again, with the client's own words. */
+    /** 7.0 propagates an unblocked BLMOVE with lower-case directions. 7.2 uses the client's arguments. */
     private static boolean servedMove(String theirs, String ours) {
         return theirs.matches("[0-9]+: LMOVE .* (left|right) (left|right)") && theirs.equalsIgnoreCase(ours);
     }
 
-    /** An XREADGROUP whose group goes while it waits is tried again since 7.2, and says why it cannot be done. */
+    /** Since 7.2, a blocked XREADGROUP is re-executed when its group is removed, and returns the ordinary error. */
     private static boolean groupHasGone(String theirs, String ours) {
         return (theirs.startsWith("-UNBLOCKED the stream key no longer exists")
                         || theirs.startsWith("-NOGROUP the consumer group this client was blocked on no longer exists"))
@@ -83,22 +80,22 @@ final class DifferencesOf70 {
                 || leastRank(command, ours);
     }
 
-    /** The rank of LPOS may no longer be the least integer, which has no opposite. */
+    /** Since 7.2, LPOS rejects a rank of {@code Long.MIN_VALUE}, which cannot be negated. */
     private static boolean leastRank(String command, String ours) {
         return command.equals("LPOS") && ours.startsWith("-ERR value is out of range, value must between");
     }
 
-    /** A timeout too large for milliseconds overflowed to a negative one. */
+    /** In 7.0, a timeout that is too large overflows to a negative value. */
     private static boolean timeout(String theirs, String ours) {
         return theirs.startsWith("-ERR timeout is negative") && ours.startsWith("-ERR timeout is out of range");
     }
 
-    /** XREADGROUP was called XREAD, and its symbol was said to be that of XREAD. */
+    /** In 7.0, the XREADGROUP error names XREAD and its ID symbol. */
     private static boolean unbalanced(String theirs, String ours) {
         return theirs.startsWith("-ERR Unbalanced XREAD list") && ours.startsWith("-ERR Unbalanced 'xread");
     }
 
-    /** ZRANK and ZREVRANK have taken WITHSCORE since 7.2. */
+    /** ZRANK and ZREVRANK accept WITHSCORE since 7.2. */
     private static boolean rank(String command, String theirs, String ours) {
         return (command.equals("ZRANK") || command.equals("ZREVRANK"))
                 && theirs.startsWith("-ERR wrong number of arguments")
@@ -106,9 +103,8 @@ final class DifferencesOf70 {
     }
 
     /**
-     * Small lists and small sets of strings have been listpacks since 7.2; before, they were a quicklist and a table.
-     * And before an integer set or a listpack of scores is made, it is now asked whether all that is to be added would
-     * fit, and before a listpack of fields is.
+     * Since 7.2, small lists and small sets of strings are listpacks. The initial encoding of a set, sorted set or hash
+     * also depends on the number of elements to add.
      */
     private static boolean encoding(String command, String theirs, String ours) {
         return command.equals("OBJECT")
@@ -117,7 +113,7 @@ final class DifferencesOf70 {
                         || (theirs.contains("listpack") && (ours.contains("skiplist") || ours.contains("hashtable"))));
     }
 
-    /** Scores and coordinates were printed with 17 digits; since 7.2 with as few as are needed. */
+    /** 7.0 prints scores and coordinates with 17 digits, and 7.2 in their shortest form. */
     static boolean sameNumbers(byte[] theirs, byte[] ours) {
         List<String> a = Replies.parts(theirs);
         List<String> b = Replies.parts(ours);

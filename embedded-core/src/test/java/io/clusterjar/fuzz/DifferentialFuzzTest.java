@@ -16,12 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random requests to a whole node over its socket, and to a real Redis: same replies, same events, same values, and a
- * replica of ours that has them too.
+ * Sends random requests to an embedded node and to redis-server over TCP. Compares replies, notifications and data, and
+ * checks that an embedded replica has the same data.
  *
- * <p>{@code -Dclusterjar.test.fuzz=1000000} says how many requests of each group are compared (else it goes on for some
- * seconds),
- * {@code -Dclusterjar.test.fuzz.seed} from which seed on, {@code -Dclusterjar.test.fuzz.groups} of which groups.
+ * <p>{@code -Dclusterjar.test.fuzz=1000000} sets the number of requests per group (by default the run is time-limited),
+ * {@code -Dclusterjar.test.fuzz.seed} the first seed, and {@code -Dclusterjar.test.fuzz.groups} the groups.
  */
 @BesideRedis(
         value = Duel.OPTIONS,
@@ -31,13 +30,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DifferentialFuzzTest {
     private static final long REQUESTS = Long.getLong("clusterjar.test.fuzz", 0);
     private static final long REQUESTS_BY_DEFAULT = 40_000;
-    /** A request of another client costs as much as fifty of the one that is awaited in batches. */
+    /** Lower, because a request of another client costs as much as 50 pipelined requests. */
     private static final long OF_SEVERAL_CLIENTS_BY_DEFAULT = 5_000;
 
-    /** Until then, unless it is said how many; a busy machine compares fewer. */
+    /** The time limit if no request count is set. A busy machine compares fewer requests. */
     private static final long NANOS_BY_DEFAULT = TimeUnit.SECONDS.toNanos(1);
 
-    /** The same beside servers that are only like 7.2, which has been asked before. */
+    /** The time limit for servers other than Redis 7.2. */
     private static final long NANOS_OF_OTHERS_BY_DEFAULT = TimeUnit.MILLISECONDS.toNanos(300);
 
     private static final long SEED = Long.getLong("clusterjar.test.fuzz.seed", 20_260_101);

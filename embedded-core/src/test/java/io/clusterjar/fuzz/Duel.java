@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Plays the same steps to both servers and says where they part. */
+/** Runs the same steps on redis-server and an embedded node, and reports the first difference. */
 final class Duel implements AutoCloseable {
-    /** The options that the real server needs. */
+    /** The required options of redis-server. */
     static final String OPTIONS = "--enable-debug-command yes --notify-keyspace-events AE --repl-diskless-sync no"
             + " --lazyfree-lazy-server-del no --lazyfree-lazy-expire no --lazyfree-lazy-user-del no "
             + "--lazyfree-lazy-user-flush no";
@@ -30,7 +30,6 @@ final class Duel implements AutoCloseable {
     private final boolean[] waiting = new boolean[Side.CLIENTS];
     private long played;
 
-    /** Between a real server, a node of ours, and a replica of that. */
     Duel(RealRedis redis, int ourPort, int replicaPort) {
         server = redis.server();
         theirs = new Side(redis.port());
@@ -38,21 +37,20 @@ final class Duel implements AutoCloseable {
         replica = new Wire(replicaPort);
         restores = new Restores(server, theirs.control(), ours.control());
         for (Side side : new Side[] {theirs, ours}) {
-            side.control().call("DEBUG SET-ACTIVE-EXPIRE 0"); // when it comes round is up to chance
+            side.control().call("DEBUG SET-ACTIVE-EXPIRE 0"); // the timing of active expiry is not deterministic
         }
     }
 
-    /** Which server it is. */
     RealServer server() {
         return server;
     }
 
-    /** How many requests were compared. */
+    /** Returns the number of requests compared. */
     long played() {
         return played;
     }
 
-    /** Sets a parameter of all. */
+    /** Sets a parameter on both servers and the replica. */
     void config(String name, String value) {
         for (Wire server : new Wire[] {theirs.control(), ours.control(), replica}) {
             byte[] reply = server.call("CONFIG SET " + name + " " + value);
@@ -62,16 +60,16 @@ final class Duel implements AutoCloseable {
         }
     }
 
-    /** Whether both know a command; ours must know what the real one does. */
+    /** Returns true if the selected server implements the command. */
     boolean knows(String command, boolean real) {
         byte[] reply = (real ? theirs : ours).control().call("COMMAND INFO " + command);
         return reply[4] == '*' && reply[5] != '-';
     }
 
     /**
-     * Plays steps on an empty key space.
+     * Runs the steps on an empty keyspace.
      *
-     * @param depth how much is looked at afterwards: 0 values and encodings, 1 the replica too, 2 dumps too
+     * @param depth the final checks: 0 compares values and encodings, 1 also the replica, 2 also DUMP payloads
      */
     @Nullable
     Difference play(List<Step> steps, Episode episode, int depth) {
@@ -127,7 +125,7 @@ final class Duel implements AutoCloseable {
         played++;
         if (!step.isGathering()) {
             if (step.mayWait()
-                    && waiting[step.client()]) { // when steps were left out: it would wait behind its own waiting
+                    && waiting[step.client()]) { // after shrinking, the client may still be blocked
                 Difference before = single(Step.gather(step.client()), index);
                 if (before != null) {
                     return before;
@@ -136,7 +134,7 @@ final class Duel implements AutoCloseable {
             waiting[step.client()] |= step.mayWait();
             theirs.sendOnly(step);
             ours.sendOnly(step);
-            for (int i = 0; i < 2; i++) { // a second round: in the first, clients may have been looked at in any order
+            for (int i = 0; i < 2; i++) { // twice, because one iteration serves clients in any order
                 theirs.control().send("PING");
                 ours.control().send("PING");
                 theirs.control().read();
@@ -178,13 +176,13 @@ final class Duel implements AutoCloseable {
                 : lists(index, "events", theirs.events(), ours.events());
     }
 
-    /** SPOP takes any members, and tells replicas which. */
+    /** Returns true if both commands may be the effect of an SPOP, which removes random members. */
     private static boolean randomlyTaken(String theirs, String ours) {
         String taken = "[0-9]+: (SREM|SPOP|DEL|UNLINK) .*";
         return theirs.matches(taken) && ours.matches(taken) && theirs.split(" ")[2].equals(ours.split(" ")[2]);
     }
 
-    /** A pass over the key space meets keys whose time has come in the order of its hash table, which is any. */
+    /** Sorts runs of deletions, because a keyspace scan expires keys in hash table order. */
     private static List<String> withDeletionsInOrder(List<String> sent) {
         List<String> ordered = new ArrayList<>(sent);
         for (int from = 0; from < ordered.size(); from++) {
@@ -213,7 +211,6 @@ final class Duel implements AutoCloseable {
         return null;
     }
 
-    // ---- what is stored
 
     private @Nullable Difference stored(int index) {
         String digest = Bytes.text(theirs.control().call("DEBUG DIGEST"));
@@ -270,7 +267,7 @@ final class Duel implements AutoCloseable {
         return null;
     }
 
-    /** Which way an episode goes. */
+    /** The parameters of one episode: seed, RESP version, and whether the default encoding limits apply. */
     record Episode(long seed, int version, boolean packed) {
         static final Episode NONE = new Episode(0, 2, false);
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Leaves out steps as long as the two servers still part: delta debugging by playing again. */
+/** Shrinks a failing episode by delta debugging. */
 final class EpisodeShrinker {
     private static final int MAX_PLAYS = 3_000;
 
@@ -14,7 +14,7 @@ final class EpisodeShrinker {
     private final String kind;
     private int plays;
 
-    /** Looks for the fewest steps that show a difference of the same {@code kind}. */
+    /** Creates a shrinker that preserves differences of the given {@code kind}. */
     EpisodeShrinker(Duel duel, Duel.Episode episode, int depth, String kind) {
         this.kind = kind;
         this.duel = duel;
@@ -22,7 +22,7 @@ final class EpisodeShrinker {
         this.depth = depth;
     }
 
-    /** The fewest steps found; {@code steps} themselves when they do not part again. */
+    /** Returns the shortest failing sequence found, or {@code steps} if the difference does not recur. */
     List<Step> shrink(List<Step> steps) {
         List<Step> least = steps;
         int pieces = 2;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The requests by which random comparison found that we answered otherwise than Redis: they stay the same now. */
+/** Regression tests for differences from Redis that the fuzzer found. */
 @BesideRedis(Duel.OPTIONS)
 class FoundAtRandomTest {
     private final EmbeddedRedis ours;

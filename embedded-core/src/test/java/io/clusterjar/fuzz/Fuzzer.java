@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Plays episodes of random requests of one group until so many were compared. An episode begins with an empty key
- * space; every second one is in RESP3, and blocks of them alternate between the limits of packed encodings that Redis
- * has and small ones, so that values cross them all the time.
+ * Runs episodes of random requests from one group. Each episode starts with an empty keyspace, and every second one
+ * uses RESP3. Blocks of episodes alternate between the default encoding limits and small ones, which values cross
+ * frequently.
  */
 final class Fuzzer {
     private static final int EPISODE = 400;
@@ -25,7 +25,7 @@ final class Fuzzer {
         LIMITS.put("hash-max-listpack-entries", new String[] {"512", "6"});
         LIMITS.put("hash-max-listpack-value", new String[] {"64", "20"});
         LIMITS.put("set-max-intset-entries", new String[] {"512", "5"});
-        // Not greater than the one before: which members a table tells first would decide what a union becomes.
+        // Must not exceed the intset limit, or the encoding of a union would depend on hash table order.
         LIMITS.put("set-max-listpack-entries", new String[] {"128", "5"});
         LIMITS.put("zset-max-listpack-entries", new String[] {"128", "6"});
         LIMITS.put("zset-max-listpack-value", new String[] {"64", "20"});
@@ -50,8 +50,8 @@ final class Fuzzer {
     }
 
     /**
-     * Compares at least {@code count} requests, or as many as it takes to find the most differences it may; what it
-     * found. Some episodes are always played, others only until {@code deadlineNs}, by {@link System#nanoTime()}.
+     * Compares at least {@code count} requests and returns the differences. Stops early at the maximum number of
+     * differences, or at {@code deadlineNs} ({@link System#nanoTime()}) once the minimum number of episodes has run.
      */
     List<String> run(long count, long deadlineNs) {
         long start = duel.played();
@@ -85,7 +85,7 @@ final class Fuzzer {
         List<Step> least;
         try {
             least = new EpisodeShrinker(duel, episode, depth, first.kind()).shrink(steps);
-        } catch (UncheckedIOException e) { // a client that waits for ever once steps were left out
+        } catch (UncheckedIOException e) { // removing steps left a client blocked for ever
             throw new AssertionError(
                     "seed " + episode.seed() + ", beside " + duel.server() + ", not made smaller: " + first, e);
         }

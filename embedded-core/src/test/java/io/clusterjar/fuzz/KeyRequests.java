@@ -1,13 +1,13 @@
 package io.clusterjar.fuzz;
 
-/** Requests on keys of any type and on databases, and sorting. */
+/** Request templates for generic key commands, databases and SORT. */
 final class KeyRequests {
     static final String WORDS = """
             db: 0 0 0 1 1 2 2 16 -1 x 2147483648 -2147483649
             condition: NX XX GT LT gt FOO
             """;
 
-    /** A condition comes with a time only that is the same on both clocks. */
+    /** NX, XX, GT and LT are combined only with times that do not depend on either server's clock. */
     static final String KEYS = """
             x4 SET $key $value ( EX $seconds | PXAT $atMs )?
             x2 HSET $key f $value g $number
@@ -66,9 +66,7 @@ final class KeyRequests {
             limit: 0 1 2 -1 5 100 -100 9223372036854775807
             """;
 
-    /**
-     * SCAN comes before, for SORT of a real server takes any overflow that happened before for one of its own weights.
-     */
+    /** SCAN runs first, because SORT in Redis mistakes an earlier numeric overflow for one in its own weights. */
     static final String SORTS = """
             x3 RPUSH ( l1 | l2 ) ( $element )+
             x3 RPUSH ( l1 | l2 ) ( $number )+

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Where a real server answers otherwise than 7.2, which we are: what can be said by patterns, each with its reason. What
- * needs code stands in {@link DifferencesOf70} and {@link DifferencesAfter72}.
+ * Differences between Redis 7.2 and other servers that patterns can describe, each with its reason. Those that need
+ * code are in {@link DifferencesOf70} and {@link DifferencesAfter72}.
  */
 final class KnownDifferences {
     private static final Set<RealServer> ONLY_REDIS_70 = EnumSet.of(REDIS_7_0);
@@ -99,19 +99,13 @@ final class KnownDifferences {
     private KnownDifferences() {}
 
     /**
-     * Whether 7.2 answers {@code ours} to {@code request} where {@code server} answers {@code theirs}; all as a test
-     * shows them.
+     * Returns true if the two replies to {@code request} differ in a known way. All arguments are in escaped text form.
      */
     static boolean excuse(RealServer server, String request, String theirs, String ours) {
         return ENTRIES.stream().anyMatch(entry -> entry.excuses(server, request, theirs, ours));
     }
 
-    /**
-     * An answer that differs.
-     *
-     * @param servers which of them answer otherwise
-     * @param reason why 7.2 does not
-     */
+    /** One known difference of the given servers. */
     private record Entry(Set<RealServer> servers, Pattern request, Pattern theirs, Pattern ours, String reason) {
         boolean excuses(RealServer server, String request, String theirs, String ours) {
             return servers.contains(server)

@@ -1,6 +1,6 @@
 package io.clusterjar.fuzz;
 
-/** Requests that make large values, and look into them. */
+/** Request templates that build and query large values. */
 final class LargeRequests {
     static final String WORDS = """
             member: <m:700> <2:300>

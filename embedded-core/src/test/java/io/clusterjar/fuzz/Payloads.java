@@ -3,7 +3,7 @@ package io.clusterjar.fuzz;
 import io.clusterjar.base.Bytes;
 import io.clusterjar.persistence.Crc64;
 
-/** Payloads of DUMP as another server would have made them: only the footer differs. */
+/** Rewrites the RDB version and checksum in the footer of DUMP payloads. */
 final class Payloads {
     private static final int OLDER_VERSION = 10;
     private static final int OUR_VERSION = 11;
@@ -11,12 +11,12 @@ final class Payloads {
 
     private Payloads() {}
 
-    /** As 7.0 would have made it; a newer server reads that, too. */
+    /** Converts a payload to the version of Redis 7.0, which newer servers also accept. */
     static byte[] older(byte[] payload) {
         return withVersion(payload, OLDER_VERSION);
     }
 
-    /** As 7.2 would have made it. */
+    /** Converts a payload to the version of Redis 7.2. */
     static byte[] ofOurs(byte[] payload) {
         return withVersion(payload, OUR_VERSION);
     }

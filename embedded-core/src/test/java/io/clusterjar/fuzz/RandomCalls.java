@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
- * Calls of every command for users to be judged by: with words at random, so that keys are where nobody would look for
- * them, and as the groups of random requests make them.
+ * Generates calls of every command for ACL checks. Arguments are either random, which puts keys in unusual positions,
+ * or taken from the request groups.
  */
 final class RandomCalls {
     private static final String[] WORDS = {
@@ -29,12 +29,11 @@ final class RandomCalls {
         groups = RequestGroups.names().map(RequestGroups::of).toList();
     }
 
-    /** A call of any command. */
     byte[][] next() {
         return random.nextInt(3) == 0 ? sensible() : of(commands.get(random.nextInt(commands.size())));
     }
 
-    /** A call of {@code command}, {@code config|get} for a subcommand. */
+    /** Returns a random call of {@code command}. Subcommands have the form {@code config|get}. */
     byte[][] of(String command) {
         List<byte[]> words = new ArrayList<>();
         for (String word : command.split("\\|")) {
@@ -43,7 +42,7 @@ final class RandomCalls {
         String last = "";
         for (int i = random.nextInt(MOST_WORDS + 1); i > 0; i--) {
             String word = WORDS[random.nextInt(WORDS.length)];
-            // SORT k STORE store ASC writes to the key store, but Redis asks for the right to the key ASC.
+            // SORT k STORE store ASC writes to the key "store", but Redis checks the permission for the key "ASC".
             if (!word.equals("store") || !word.equals(last)) {
                 words.add(Bytes.latin1(word));
                 last = word;

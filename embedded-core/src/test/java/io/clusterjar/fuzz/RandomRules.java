@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
-/** Words for {@code ACL SETUSER}: most make sense, some do not. */
+/** Generates rules for {@code ACL SETUSER}. Some are invalid. */
 final class RandomRules {
-    private static final String HASH = "2d711642b726b04401627ca9fbac32f5c8530fb1903cc4db02258717921a4881"; // of x
+    // SHA-256 of "x"
+    private static final String HASH = "2d711642b726b04401627ca9fbac32f5c8530fb1903cc4db02258717921a4881";
 
     private static final String[] FLAGS = {
         "on", "off", "nopass", "resetpass", "sanitize-payload", "skip-sanitize-payload", "clearselectors", "reset", "ON"
@@ -83,13 +84,13 @@ final class RandomRules {
     private final SplittableRandom random;
     private final List<String> commands;
 
-    /** Rules that name {@code commands}, as in {@code config|get}. */
+    /** Creates a generator for the given command names. Subcommands have the form {@code config|get}. */
     RandomRules(SplittableRandom random, List<String> commands) {
         this.random = random;
         this.commands = commands;
     }
 
-    /** The rules of one change: often one, sometimes many. */
+    /** Returns the rules for one {@code ACL SETUSER}. */
     List<String> next() {
         List<String> rules = new ArrayList<>();
         int count = random.nextInt(4) == 0 ? 1 + random.nextInt(12) : 1 + random.nextInt(3);
@@ -104,7 +105,7 @@ final class RandomRules {
         return rules;
     }
 
-    /** In one word or in several, and now and then without its end. */
+    /** Adds a selector as one argument or several, occasionally without the closing parenthesis. */
     private void addSelector(List<String> rules) {
         List<String> inside = new ArrayList<>();
         for (int i = random.nextInt(5); i > 0; i--) {

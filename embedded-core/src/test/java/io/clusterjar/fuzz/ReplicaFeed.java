@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** What a server sends to its replicas: read as a replica reads it, as lines. */
+/** Reads a server's replication stream as lines of text. */
 final class ReplicaFeed implements AutoCloseable {
     private static final String MARK = "fuzz-mark";
     private static final Set<String> FRAMES = Set.of("MULTI", "EXEC", "PING", "REPLCONF");
@@ -22,17 +22,17 @@ final class ReplicaFeed implements AutoCloseable {
 
     ReplicaFeed(int port, Wire control) {
         this.control = control;
-        control.call("CONFIG SET repl-timeout 1000000"); // this replica acknowledges nothing
+        control.call("CONFIG SET repl-timeout 1000000"); // this replica sends no acknowledgements
         stream = new Wire(port);
         stream.becomeReplica();
     }
 
-    /** Begins to wait for what was sent since the last time. */
+    /** Publishes a marker that ends the current section of the stream. */
     void mark() {
         control.send("PUBLISH " + MARK + " " + ++marks);
     }
 
-    /** What was sent since the last time, without what only frames it; after {@link #mark}. */
+    /** Returns the commands up to the last {@link #mark}, without transaction markers and heartbeats. */
     List<String> sent() {
         control.read();
         List<String> lines = new ArrayList<>();
@@ -49,7 +49,10 @@ final class ReplicaFeed implements AutoCloseable {
         }
     }
 
-    /** What SREM takes is up to chance when it stands for SPOP, and before 7.2 there was one for each member. */
+    /**
+     * Adds a line. Omits the members of SREM, which are random after SPOP, and merges the one SREM per member that
+     * Redis sent before 7.2.
+     */
     private void add(List<String> lines, String command, byte[][] words) {
         if (!command.equals("SREM")) {
             lines.add(database + ": " + RespText.line(words));
@@ -61,7 +64,7 @@ final class ReplicaFeed implements AutoCloseable {
         }
     }
 
-    /** Whether two lines are the same but for times, which are those of two clocks. */
+    /** Returns true if two lines are equal, apart from clock skew in timestamps. */
     static boolean same(String theirs, String ours) {
         if (theirs.equals(ours)) {
             return true;

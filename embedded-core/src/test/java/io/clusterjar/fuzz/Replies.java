@@ -16,7 +16,7 @@ final class Replies {
 
     private Replies() {}
 
-    /** The request before a random one, and our reply. */
+    /** The request that precedes a random one, and the embedded node's reply. */
     static final class Source {
         private Step step = Step.gather(0);
         private byte[] reply = {};
@@ -26,7 +26,7 @@ final class Replies {
             this.reply = reply;
         }
 
-        /** Whether it is about the same key; while steps are left out it may not be. */
+        /** Returns true if this request lists the same key. After shrinking it may not. */
         private boolean isOf(Step random) {
             byte[][] words = step.words();
             return words.length > 1
@@ -35,7 +35,10 @@ final class Replies {
         }
     }
 
-    /** Whether both are the same as far as the step asks; {@code source} is what chance draws from. */
+    /**
+     * Returns true if the replies match under the step's comparison. {@code source} lists the candidates for a random
+     * reply.
+     */
     static boolean same(Step step, byte[] theirs, byte[] ours, Source source, Duel.Episode episode) {
         if (Arrays.equals(theirs, ours) && step.check() != Comparison.RANDOM) {
             return true;
@@ -61,7 +64,7 @@ final class Replies {
                 && Math.abs(a - b) <= (a > 10_000_000 ? TOLERANCE_MS : Math.max(TOLERANCE_SECONDS, a / 10));
     }
 
-    /** Parts as text: aggregates by their heads, then their parts. */
+    /** Flattens a reply to text: each aggregate's header, followed by its elements. */
     static List<String> parts(byte[] reply) {
         String text = Bytes.text(reply);
         List<String> parts = new ArrayList<>();
@@ -97,7 +100,7 @@ final class Replies {
         return same;
     }
 
-    /** Whether every word of {@code reply} is one of {@code source}. */
+    /** Returns true if every bulk string of {@code reply} occurs in {@code source}. */
     private static boolean comesFrom(byte[] source, byte[] reply) {
         Set<String> words = new HashSet<>(parts(source));
         return parts(reply).stream().filter(part -> part.startsWith("$")).allMatch(words::contains);

@@ -11,14 +11,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
-/**
- * Random requests of one group of commands: templates, the words for their gaps, and now and then a word that is wrong.
- */
+/** Generates random requests for one command group from templates and argument pools, with occasional mutations. */
 final class RequestGroup {
     private static final int SPOILED_ONE_IN = 25;
     private static final int FEW = 8;
     private static final int CONSUMER_WORD = 4;
-    /** What is left of these when a word is wrong may be a request whose answer is up to chance, or never comes. */
+    /** With a mutated argument, these commands may reply randomly or block for ever. */
     private static final Set<String> NEVER_SPOILED = Set.of(
             "HRANDFIELD",
             "SRANDMEMBER",
@@ -33,7 +31,7 @@ final class RequestGroup {
             "BLPOP",
             "BLMOVE",
             "BZPOPMIN");
-    /** Another name in these might make a consumer, about which 7.0 and 7.2 differ. */
+    /** Mutating a name in these commands could create a consumer, which 7.0 and 7.2 handle differently. */
     private static final Set<String> OF_CONSUMERS = Set.of("XREADGROUP", "XCLAIM", "XAUTOCLAIM", "XGROUP");
 
     private final String name;
@@ -43,11 +41,11 @@ final class RequestGroup {
     private final byte[][] wrongWords;
 
     /**
-     * A group of requests.
+     * Parses a group.
      *
-     * @param pools a line each: the pool's name, a colon, its words in the quoting of {@code redis-cli}; {@code <x*99>}
-     *     is a word of 99 times x, {@code <x:99>} are the words x0 to x98, {@code <1~2:99>} are as many numbers between
-     * @param templates a line each
+     * @param pools one pool per line: its name, a colon, and its arguments in {@code redis-cli} quoting. {@code <x*99>}
+     *     is x repeated 99 times, {@code <x:99>} is x0 to x98, and {@code <1~2:99>} is 99 numbers between 1 and 2.
+     * @param templates one template per line
      */
     RequestGroup(String name, String pools, String templates) {
         this.name = name;
@@ -80,7 +78,7 @@ final class RequestGroup {
         }
     }
 
-    /** The requests of several groups, on the same keys, whose lines are {@code wanted}. */
+    /** Combines the templates of several groups that match {@code filter}. */
     static RequestGroup mixed(String name, List<RequestGroup> groups, Predicate<String> wanted) {
         return new RequestGroup(name, groups, wanted);
     }
@@ -126,24 +124,23 @@ final class RequestGroup {
         return name;
     }
 
-    /** Whether others than client 0 take part. */
+    /** Returns true if any template uses a client other than 0. */
     boolean hasSeveralClients() {
         return templates.stream().anyMatch(Template::hasSeveralClients);
     }
 
-    /** The commands that its templates need. */
     Set<String> commands() {
         Set<String> names = new LinkedHashSet<>();
         templates.forEach(template -> names.addAll(template.commands()));
         return names;
     }
 
-    /** Leaves out the templates that need a command which is not {@code known}. */
+    /** Removes the templates that use an unsupported command. */
     void keepOnly(Predicate<String> known) {
         byWeight.removeIf(template -> !template.commands().stream().allMatch(known));
     }
 
-    /** The steps of one episode: at least {@code count}. */
+    /** Generates an episode of at least {@code count} steps. */
     List<Step> episode(SplittableRandom random, int count) {
         List<Step> steps = new ArrayList<>(count + FEW);
         while (steps.size() < count) {
@@ -164,9 +161,7 @@ final class RequestGroup {
         return Bytes.text(step.words()[0]);
     }
 
-    /**
-     * The words with one of them from {@code first} on gone, doubled, replaced by a wrong one, or after a wrong one.
-     */
+    /** Removes, duplicates or replaces one argument at or after {@code first}, or inserts an invalid one. */
     private byte[][] spoiled(byte[][] words, int first, SplittableRandom random) {
         List<byte[]> changed = new ArrayList<>(List.of(words));
         boolean noneLeft = words.length <= first;

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The groups by name. */
+/** The request groups, by name. */
 final class RequestGroups {
     private static final String MIXED = "mixed";
-    /** They draw the same keys. Not HyperLogLogs, which other commands on strings damage. */
+    /** Groups that share keys. Excludes HyperLogLogs, which string commands would corrupt. */
     private static final List<String> OF_MIXED =
             List.of("string", "bitmap", "hash", "list", "set", "zset", "geo", "stream", "generic");
 

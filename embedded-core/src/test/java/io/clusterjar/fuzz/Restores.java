@@ -6,9 +6,9 @@ import io.clusterjar.testing.RespText;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Dumps every key of one server and restores it in the other, both ways: the value must be the same. */
+/** Dumps every key of each server, restores it on the other, and compares the values. */
 final class Restores {
-    /** Payloads that 7.0 does not read: its newest type of value is 19, a stream; 20 is a listpack of a set. */
+    /** The highest value type that Redis 7.0 reads. Type 20 is a listpack set. */
     private static final int NEWEST_TYPE_OF_70 = 19;
 
     private static final byte[] COPY = Bytes.latin1("the copy");
@@ -29,7 +29,7 @@ final class Restores {
             byte[] real = payload(theirs.call(Bytes.latin1("DUMP"), key));
             byte[] own = payload(ours.call(Bytes.latin1("DUMP"), key));
             if (real.length == 0 || own.length == 0) {
-                continue; // its time to live ended in between
+                continue; // the key has expired
             }
             Difference difference = restored(index, key, Payloads.ofOurs(real), theirs, ours, "real payload in ours");
             if (difference == null && (server != RealServer.REDIS_7_0 || own[0] <= NEWEST_TYPE_OF_70)) {
@@ -43,7 +43,8 @@ final class Restores {
     }
 
     private @Nullable Difference restored(int index, byte[] key, byte[] payload, Wire from, Wire to, String what) {
-        boolean expires = from.call(Bytes.latin1("PEXPIRETIME"), key)[1] != '-'; // a digest says so, but not when
+        // a digest covers whether a TTL exists, not its value
+        boolean expires = from.call(Bytes.latin1("PEXPIRETIME"), key)[1] != '-';
         byte[] ttl = Bytes.latin1(expires ? "1000000" : "0");
         byte[] reply = to.call(Bytes.latin1("RESTORE"), COPY, ttl, payload, Bytes.latin1("REPLACE"));
         byte[] digest = from.call(Bytes.latin1("DEBUG"), Bytes.latin1("DIGEST-VALUE"), key);
@@ -56,7 +57,7 @@ final class Restores {
                 : new Difference(index, shown, RespText.show(digest), RespText.show(reply) + " " + RespText.show(copy));
     }
 
-    /** Whether two sorted sets are the same, though their digests may be made otherwise. */
+    /** Returns true if two sorted sets are equal on a server whose digest formats scores differently. */
     boolean sameScores(Wire from, byte[] key, Wire to, byte[] copy) {
         byte[][] request = {
             Bytes.latin1("ZRANGE"), key, Bytes.latin1("0"), Bytes.latin1("-1"), Bytes.latin1("WITHSCORES")

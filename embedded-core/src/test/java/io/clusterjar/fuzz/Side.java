@@ -4,7 +4,10 @@ import io.clusterjar.base.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One of the two servers: the clients that play, one that looks on, and one that hears of every event of a key. */
+/**
+ * The connections to one server under comparison: test clients, a control client, a keyspace event subscriber and a
+ * replication feed.
+ */
 final class Side implements AutoCloseable {
     static final int CLIENTS = 4;
 
@@ -36,7 +39,7 @@ final class Side implements AutoCloseable {
         return control;
     }
 
-    /** No key is left, and clients are as new ones. */
+    /** Flushes all keys and resets the clients. */
     void startOver(int version) {
         for (int i = 0; i < CLIENTS; i++) {
             if (i == 0 || used[i]) {
@@ -54,7 +57,7 @@ final class Side implements AutoCloseable {
         feed.sent();
     }
 
-    /** Sends requests of client 0; replies are read with {@link #read}. */
+    /** Pipelines requests of client 0. {@link #read} returns the replies. */
     void send(List<Step> steps, int from, int to) {
         for (int i = from; i < to; i++) {
             clients[0].add(steps.get(i).words());
@@ -66,14 +69,14 @@ final class Side implements AutoCloseable {
         return clients[0].read();
     }
 
-    /** Sends a request of another client, which may wait. */
+    /** Sends a request of another client without waiting for the reply. */
     void sendOnly(Step step) {
         used[step.client()] = true;
         clients[step.client()].add(step.words());
         clients[step.client()].flush();
     }
 
-    /** Ends the client's waiting; all that it got. */
+    /** Unblocks the client and returns everything that it has received. */
     List<byte[]> gather(int client) {
         List<byte[]> all = new ArrayList<>();
         if (client != 0) {
@@ -88,7 +91,7 @@ final class Side implements AutoCloseable {
         return control.call(Bytes.latin1("CLIENT"), Bytes.latin1("UNBLOCK"), ids[client]);
     }
 
-    /** Notifications since they were asked for last. */
+    /** Returns the notifications since the previous call. */
     List<byte[]> events() {
         return events.gather("token-" + ++tokens);
     }

@@ -1,6 +1,6 @@
 package io.clusterjar.fuzz;
 
-/** Requests on sorted sets, and on places that are kept in them. */
+/** Request templates for sorted sets and geo commands. */
 final class SortedSetRequests {
     static final String ZSET_WORDS = """
             same: la lb
@@ -13,8 +13,8 @@ final class SortedSetRequests {
             """;
 
     /**
-     * No score is negative zero, which Redis forgets the sign of in small sets.
-     * Ranges by name are asked for where all scores are equal: otherwise there is no right answer.
+     * No score is negative zero, whose sign Redis loses in small sets. Lexicographic ranges are used only with equal
+     * scores, because their result is otherwise unspecified.
      */
     static final String ZSETS = """
             x8 ZADD $key ( $score $member )+
@@ -84,7 +84,7 @@ final class SortedSetRequests {
             unit: m km ft mi KM yd
             """;
 
-    /** Stored distances are shown without their last digits, which come from another library's sines. */
+    /** Stored distances are not compared, because their last digits depend on the maths library. */
     static final String GEO = """
             x8 GEOADD $key ( $lon $lat $place )+
             x4 GEOADD $key ( NX | XX | CH )? ( 13.361389 38.115556 Palermo | 15.087269 37.502669 Catania | 2.35 48.85 $place | 179.99 0 edge1 | -179.99 0 edge2 | 12.75 37 a | 0 85 pole )+

@@ -6,9 +6,9 @@ import io.clusterjar.testing.RespText;
 /**
  * One request of an episode.
  *
- * @param client who sends it: 0 is the one whose replies are awaited at once; the others may be blocked, what they got
- *     is compared when they are asked for it
- * @param words the request; none asks the client for all that it got, and ends its waiting
+ * @param client the sender. Replies to client 0 are read immediately. Other clients may block, and their replies are
+ *     compared at a drain step.
+ * @param words the request, or empty for a drain step
  */
 record Step(int client, byte[][] words, Comparison check) {
     private static final byte[][] NONE = {};
@@ -21,12 +21,11 @@ record Step(int client, byte[][] words, Comparison check) {
         return new Step(client, RespText.words(line), Comparison.EXACT);
     }
 
-    /** Asks {@code client} for all that it got. */
+    /** Returns a step that unblocks {@code client} and collects its replies. */
     static Step gather(int client) {
         return new Step(client, NONE, Comparison.EXACT);
     }
 
-    /** Whether the client may have to wait for others. */
     boolean mayWait() {
         String command = isGathering() ? "" : Bytes.text(words[0]);
         return command.startsWith("BL")

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * An engine whose values all leave the heap at the end of each turn. What was only looked at is not written again, so
- * whoever changes a value has to say so: the store compares them, and stops where one has changed without a word.
+ * Offloads all values after every iteration. Values that were only read are not written back, so a command must signal
+ * each change. The store compares the values and fails on a change that was not signalled.
  */
 class StowedValuesTest {
     private static final int REQUESTS = 3_000;

@@ -1,6 +1,6 @@
 package io.clusterjar.fuzz;
 
-/** Requests on streams and their groups. Ids are given, for those that a server makes come from its clock. */
+/** Request templates for streams and consumer groups. IDs are explicit, because generated ones depend on the clock. */
 final class StreamRequests {
     static final String WORDS = """
             id: 1-1 1-2 2-0 2-1 3 3-3 5-5 0-0 0-1 10-* 11-* 12-* 13-* 14-* 15-1 16-0 abc 1-x 5 20-* 25-*
@@ -13,7 +13,10 @@ final class StreamRequests {
             maxlen: 0 1 2 3 5 10 100 -1 abc
             """;
 
-    /** All consumers exist: before 7.2, XCLAIM and XAUTOCLAIM made one only where there was something to claim. */
+    /**
+     * All consumers are created first, because before 7.2 XCLAIM and XAUTOCLAIM created one only if they claimed an
+     * entry.
+     */
     static final String STREAMS = """
             x10 XADD $key $up ( $field $value )+
             x5 XADD $key $id ( $field $value )+

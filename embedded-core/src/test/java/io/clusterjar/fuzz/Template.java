@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * A request with gaps, or several that belong together:
+ * A template for one request or a sequence of requests:
  *
  * <pre>
  *   x5 SET $key $value ( NX | XX )? ( EX $seconds )?
  *   ~ SMEMBERS %key ; ! SRANDMEMBER %key $count
  * </pre>
  *
- * <p>{@code x5} makes it five times as likely. {@code $name} is a word drawn from the pool of that name, {@code %name}
- * is drawn once for the whole line. Parentheses with {@code |} hold alternatives; {@code ?} after them means once or
- * not at all, {@code +} once or more, {@code ++} often. A mark before a request says how replies are compared, see
- * {@link Comparison#of}; {@code 2:} before it says that client 2 sends it, and {@code 2:} alone asks that client for
- * what it got. Other words are literal, in the quoting of {@code redis-cli}.
+ * <p>{@code x5} sets the weight. {@code $name} is a random argument from the named pool, and {@code %name} is chosen
+ * once per line. Parentheses enclose alternatives separated by {@code |}; a following {@code ?} makes them optional,
+ * {@code +} repeats them, and {@code ++} repeats them many times. A leading symbol selects the {@link Comparison#of
+ * comparison}. The prefix {@code 2:} sends a request from client 2, and {@code 2:} alone drains that client. Other
+ * tokens are literals in {@code redis-cli} quoting.
  */
 final class Template {
     private static final int FEW = 4;
@@ -28,7 +28,7 @@ final class Template {
     private static final int VERY_MANY = 120;
     private static final int MANY_ONE_IN = 16;
 
-    /** Adds words. */
+    /** A template element that appends arguments. */
     private interface Part {
         void add(List<byte[]> words, SplittableRandom random, Map<String, byte[]> drawn);
     }
@@ -60,12 +60,11 @@ final class Template {
         }
     }
 
-    /** Whether others than client 0 take part. */
+    /** Returns true if the template uses a client other than 0. */
     boolean hasSeveralClients() {
         return requests.stream().anyMatch(request -> request.client > 0);
     }
 
-    /** The commands that it needs. */
     List<String> commands() {
         List<String> names = new ArrayList<>();
         for (Request request : requests) {
@@ -78,7 +77,7 @@ final class Template {
         return names;
     }
 
-    /** Adds the steps of one drawing. */
+    /** Appends one random expansion of the template. */
     void draw(SplittableRandom random, List<Step> steps) {
         Map<String, byte[]> drawn = new HashMap<>();
         for (Request request : requests) {

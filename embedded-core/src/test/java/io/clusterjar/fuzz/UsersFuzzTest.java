@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Random rules for users, given to a node of ours and to a real server: both take the same, tell the same of the user,
- * and allow him the same calls.
+ * Applies random ACL rules to an embedded node and to redis-server. Both must accept the same rules, describe the user
+ * identically, and permit the same calls.
  *
- * <p>{@code -Dclusterjar.test.fuzz.rules=100000} says how many times rules are changed (else it goes on for some
- * seconds), {@code -Dclusterjar.test.fuzz.seed} from which seed on.
+ * <p>{@code -Dclusterjar.test.fuzz.rules=100000} sets the number of rule changes (by default the run is time-limited),
+ * and {@code -Dclusterjar.test.fuzz.seed} the seed.
  */
 @BesideRedis
 @Timeout(value = 1, unit = TimeUnit.HOURS)
@@ -140,7 +140,7 @@ class UsersFuzzTest {
         return Arrays.stream(words).map(Bytes::latin1).toArray(byte[][]::new);
     }
 
-    /** Not only where it is tried out: the same requests are refused, for the same reason. */
+    /** Executes the requests instead of using {@code ACL DRYRUN}. */
     @Test
     void shouldRefuseTheSameWhenItIsRun() {
         SplittableRandom random = new SplittableRandom(SEED);
@@ -185,7 +185,7 @@ class UsersFuzzTest {
         return commands.contains(Bytes.text(request[0]).toLowerCase(Locale.ROOT));
     }
 
-    /** What a user was told who may not. */
+    /** Returns the reply if it is a permission error, or else an empty string. */
     private static String refusal(byte[] reply) {
         String text = RespText.show(reply);
         return text.startsWith("-NOPERM") || text.contains("insufficient ACL") ? text : "";
@@ -226,7 +226,7 @@ class UsersFuzzTest {
         denied += isAllowed ? 0 : 1;
     }
 
-    /** Rules that allow nearly everything, or nearly nothing, would show little. */
+    /** Guards against rules that allow almost everything or almost nothing, which would test little. */
     @AfterEach
     void shouldHaveSeenBoth() {
         assertThat(Math.min(allowed, denied))

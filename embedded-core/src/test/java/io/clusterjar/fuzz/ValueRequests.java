@@ -1,6 +1,6 @@
 package io.clusterjar.fuzz;
 
-/** Requests on strings, and on what is kept in them: bits and HyperLogLogs. */
+/** Request templates for strings, bitmaps and HyperLogLogs. */
 final class ValueRequests {
     static final String STRING_WORDS = """
             value: v w "" 0 1 -1 12345 9223372036854775807 -9223372036854775808 9223372036854775808 0.1 1.5 3.0e3 1e400 inf nan " 1" +5 007 -0 abc ohmytext mynewtext abcabcabc "a\\x00b\\xff" <x*20> <y*44> <y*45> <z*61> "\\r\\n"
@@ -50,8 +50,8 @@ final class ValueRequests {
             """;
 
     /**
-     * Where an overflow fails, Redis may have made the key longer and does not tell its replicas: there the key is long
-     * enough.
+     * OVERFLOW FAIL is used only on keys that are long enough, because Redis may extend the key without replicating
+     * that.
      */
     static final String BITMAPS = """
             x5 SETBIT $key $offset $bit

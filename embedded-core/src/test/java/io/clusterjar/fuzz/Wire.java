@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A connection over which many requests go before the first reply is read. */
+/** A blocking RESP client that pipelines requests. */
 final class Wire implements AutoCloseable {
     private static final int READ_TIMEOUT_MS = 20_000;
 
@@ -34,7 +34,7 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    /** Adds a request to those that {@link #flush} sends. */
+    /** Buffers a request until {@link #flush}. */
     void add(byte[]... words) {
         head('*', words.length);
         for (byte[] word : words) {
@@ -63,7 +63,6 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    /** Sends what was added. */
     void flush() {
         try {
             socket.getOutputStream().write(out, 0, outLength);
@@ -73,19 +72,18 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    /** Sends one request and awaits its reply. */
     byte[] call(byte[]... words) {
         add(words);
         flush();
         return read();
     }
 
-    /** Sends one request of words without blanks and awaits its reply. */
+    /** Sends one request in {@code redis-cli} quoting and returns its reply. */
     byte[] call(String line) {
         return call(io.clusterjar.testing.RespText.words(line));
     }
 
-    /** Awaits a reply, or a pushed message. */
+    /** Waits for a reply or a pushed message. */
     byte[] read() {
         try {
             int length = replyEnd(0);
@@ -97,14 +95,12 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    /**
-     * Becomes a replica: asks for a full synchronisation and passes over its snapshot. From then on the stream is read.
-     */
+    /** Requests a full synchronisation and skips the snapshot. Later reads return the replication stream. */
     void becomeReplica() {
         send("PSYNC ? -1");
         try {
             String line = "";
-            while (!line.startsWith("$")) { // +FULLRESYNC, and empty lines while the snapshot is made
+            while (!line.startsWith("$")) { // skips +FULLRESYNC and keep-alive newlines
                 int length = 0;
                 for (need(1); buffer[begin + length] != '\n'; need(length + 1)) {
                     length++;
@@ -120,7 +116,7 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    /** All that comes until {@code token} comes back, which is sent as a ping; without that. */
+    /** Sends {@code PING token} and returns everything that arrives before its reply. */
     List<byte[]> gather(String token) {
         send("PING " + token);
         List<byte[]> found = new ArrayList<>();
@@ -131,7 +127,7 @@ final class Wire implements AutoCloseable {
         return found;
     }
 
-    /** Sends one request in the quoting of {@code redis-cli}. */
+    /** Sends one request in {@code redis-cli} quoting. */
     void send(String line) {
         add(io.clusterjar.testing.RespText.words(line));
         flush();
@@ -142,7 +138,7 @@ final class Wire implements AutoCloseable {
         return at > 0 && Bytes.equal(token, reply, at, token.length);
     }
 
-    /** The end of the reply that begins at {@code at}, both counted from {@link #begin}. */
+    /** Returns the end of the reply that starts at {@code at}. Both are relative to {@link #begin}. */
     private int replyEnd(int at) throws IOException {
         int lineEnd = at;
         while (true) {

@@ -1,5 +1,5 @@
 /**
- * Random requests to a node of ours and to a real Redis at once: whatever they are, both answer the same, notify the
- * same and store the same. A difference is shrunk to the few requests that show it.
+ * Differential fuzzing: sends random requests to an embedded node and to redis-server, and compares replies,
+ * notifications and data. A difference is shrunk to a few requests.
  */
 package io.clusterjar.fuzz;

@@ -6,7 +6,7 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.lua.library.RealLua;
 import org.junit.jupiter.api.Test;
 
-/** Whole programs that call libraries print what they print with the real Lua: messages with names and places, too. */
+/** Compares library calls in complete programs with the reference Lua, including names and positions in errors. */
 class LibrariesInScriptsLikeLuaTest {
     private static void assertPrintsTheSame(String program) {
         byte[] source = Bytes.utf8(program);
@@ -65,7 +65,7 @@ class LibrariesInScriptsLikeLuaTest {
                 """);
     }
 
-    /** Where the last key lay is kept beside the table, where an earlier variable may have left any number. */
+    /** The iteration index is cached in a register, which may still hold the value of an earlier variable. */
     @Test
     void shouldLookForTheKeyThatALoopBeginsWith() {
         assertPrintsTheSame("""

@@ -6,13 +6,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Random programs print what they print under PUC's Lua 5.1, errors and the order of tables included. */
+/** Compares the output of random programs with PUC Lua 5.1, including errors and table iteration order. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 @Tag("once")
 class LuaLikeReferenceTest {
     @Test
     void shouldPrintWhatTheReferencePrintsWhenProgramsAreRandom() {
-        OptionalProgram.LUA.require(); // the duel calls it on another thread, which cannot skip the test
+        OptionalProgram.LUA.require(); // the reference runs on another thread, which cannot skip the test
         ProgramDuel duel = new ProgramDuel(new ReferenceLua(), LuaProgram.runner(ReferenceLua.CALLERS));
         new ProgramFuzz(duel, false).run(2_000);
     }

@@ -17,23 +17,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a program as the {@code lua} command does, with what it prints kept: {@code LuaProgram FILE}. */
+/** Runs a program like the {@code lua} command and captures its output. Usage: {@code LuaProgram FILE}. */
 public final class LuaProgram {
     private static final long MAX_STEPS = 50_000;
     private static final int MAX_PRINTED = 100_000;
     private static final int AS_LUA_COMMAND = 2;
 
-    /** Our own machine as one who runs programs, which are called by so many functions that are not Lua's. */
+    /** Returns a runner for the embedded VM that calls each program through {@code callers} native frames. */
     static LuaRunner runner(int callers) {
         return runner(callers, MAX_STEPS);
     }
 
-    /** The same, which lets each program make so many jumps back and calls. */
+    /** Returns a runner that limits each program to {@code maxSteps} backward jumps and calls. */
     static LuaRunner runner(int callers, long maxSteps) {
         return programs -> run(programs, callers, maxSteps, false);
     }
 
-    /** The same, which lets nobody make globals or read those that are not there, as Redis. */
+    /** Returns a runner that forbids creating globals and reading undefined ones, as Redis does. */
     static LuaRunner sandbox(int callers) {
         return programs -> run(programs, callers, MAX_STEPS, true);
     }
@@ -136,12 +136,11 @@ public final class LuaProgram {
         return Bytes.text(printed.toByteArray());
     }
 
-    /** What a program prints; the error that ends it after that. */
+    /** Returns the output of a program, followed by the error that ended it, if any. */
     public static byte[] run(String name, byte[] source) {
         return Bytes.latin1(new LuaProgram(Long.MAX_VALUE, Integer.MAX_VALUE).print(name, source, AS_LUA_COMMAND));
     }
 
-    /** Runs the file that is named. */
     public static void main(String[] args) throws IOException {
         long start = System.nanoTime();
         System.out.write(run(args[0], Files.readAllBytes(Path.of(args[0]))));

@@ -2,14 +2,14 @@ package io.clusterjar.lua;
 
 import java.util.List;
 
-/** Somebody who runs programs of Lua. */
+/** A Lua implementation that runs test programs. */
 interface LuaRunner {
-    /** Stands for what a program printed that did not end in time. */
+    /** The output reported for a program that exceeded its limits. */
     String TOO_LONG = "too long";
 
     /**
-     * What each of the programs prints, one char a byte; at the end, after {@code error: }, what ended it. Programs
-     * know nothing of each other. Their first argument is a function that takes what they print.
+     * Runs the programs in isolation and returns each one's output as Latin-1, followed by {@code error: } and the
+     * message if it failed. A program receives its output function as the first argument.
      */
     List<String> run(List<String> programs);
 }

@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the manual says of the language and its functions happens as with the real Lua: {@code manual.programs}. */
+/** Compares the rules of the Lua manual, written as programs in {@code manual.programs}, with the reference Lua. */
 class ManualLikeReferenceTest {
     private static final String MARK = "\n== ";
-    /** Some of them call until there is no more stack. */
+    /** Enough for the programs that recurse until the stack overflows. */
     private static final int INSTRUCTIONS = 1_000_000;
 
     static Stream<Arguments> rules() throws IOException {

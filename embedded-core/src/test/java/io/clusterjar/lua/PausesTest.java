@@ -8,7 +8,7 @@ import io.clusterjar.lua.value.LuaString;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A loop can pause in each of its rounds, however that spends its time. */
+/** Checks that a loop can pause in every iteration, wherever its body spends the time. */
 class PausesTest {
     private static final Watch ALWAYS = new Watch() {
         @Override
@@ -46,6 +46,6 @@ class PausesTest {
             pauses++;
         }
 
-        assertThat(pauses).isGreaterThanOrEqualTo(4); // after the last round there is nothing left to do
+        assertThat(pauses).isGreaterThanOrEqualTo(4); // no pause is needed after the last iteration
     }
 }

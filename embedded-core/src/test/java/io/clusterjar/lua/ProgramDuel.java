@@ -10,9 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Lets two run the same programs, and tells where what they print differs. What can't be equal is taken as equal: where
- * a table lies, which line of ours has called the program, and the sign of what is no number, which is the processor's.
- * Of a program with powers also the last bits, for the libraries of C and of Java round them in their own ways.
+ * Runs the same programs on two Lua implementations and reports differences in their output.
+ *
+ * <p>Ignores addresses, the driver's line numbers and the sign of NaN, which depends on the CPU. In programs that use
+ * {@code ^} it also ignores the last digits, because C and Java round powers differently.
  */
 final class ProgramDuel {
     private static final Pattern ADDRESS = Pattern.compile("(?i)(table|function|thread|userdata): 0x[0-9a-f]+");
@@ -30,26 +31,25 @@ final class ProgramDuel {
         this(reference, ours, programs -> programs);
     }
 
-    /** A duel of programs that {@code prepared} gives for others. */
+    /** Creates a comparison that passes each batch of programs through {@code preprocessor} first. */
     ProgramDuel(LuaRunner reference, LuaRunner ours, UnaryOperator<List<String>> prepared) {
         this.prepared = prepared;
         this.reference = reference;
         this.ours = ours;
     }
 
-    /** A program with what both printed. */
     record Difference(String program, String expected, String actual) {
         String text() {
             return program + "-- expected:\n" + expected + "-- ours:\n" + actual;
         }
     }
 
-    /** How many programs did not end in time. */
+    /** Returns the number of programs that exceeded their limits. */
     long tooLong() {
         return tooLong;
     }
 
-    /** For each program whether they differ. */
+    /** Returns, for each program, whether the outputs differ. */
     List<Boolean> differ(List<String> sources) {
         List<String> programs = prepared.apply(sources);
         CompletableFuture<List<String>> running = CompletableFuture.supplyAsync(() -> reference.run(programs));
@@ -82,9 +82,8 @@ final class ProgramDuel {
         return ADDRESS.matcher(text).replaceAll("$1: 0x");
     }
 
-    // ---- making it small
 
-    /** The least program found that still makes them differ, with what they print. */
+    /** Returns the smallest variant of the program that still shows a difference. */
     Difference shrink(String program) {
         String least = program;
         boolean smaller = true;
@@ -106,7 +105,7 @@ final class ProgramDuel {
                 plain(ours.run(List.of(least)).get(0)));
     }
 
-    /** The program without some of its lines, without the frame of a block, without some of a line. */
+    /** Returns shrink candidates: the program without some lines, a block's delimiters, or some tokens of a line. */
     private static List<String> smaller(String program) {
         List<String> lines = program.lines().toList();
         List<String> candidates = new ArrayList<>();

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Plays random programs to two who run them.
+ * Compares two Lua implementations on random programs.
  *
- * <p>{@code -Dclusterjar.test.fuzz=1000000} says how many programs are compared, {@code -Dclusterjar.test.fuzz.seed}
- * from which seed on.
+ * <p>{@code -Dclusterjar.test.fuzz=1000000} sets the number of programs, and {@code -Dclusterjar.test.fuzz.seed} the
+ * first seed.
  */
 final class ProgramFuzz {
     private static final long PROGRAMS = Long.getLong("clusterjar.test.fuzz", 0);
@@ -27,7 +27,7 @@ final class ProgramFuzz {
         this.sandboxed = sandboxed;
     }
 
-    /** Fails with the first differences, made small; {@code byDefault} programs are enough unless something is said. */
+    /** Compares {@code defaultCount} programs unless configured otherwise. Fails with the first differences, shrunk. */
     void run(long byDefault) {
         long count = PROGRAMS > 0 ? PROGRAMS : byDefault;
         List<String> differences = new ArrayList<>();
@@ -41,7 +41,7 @@ final class ProgramFuzz {
             done += programs.size();
             List<Boolean> differ = differ(programs, from);
             for (int i = 0; i < programs.size() && differences.size() < MAX_DIFFERENCES; i++) {
-                // alone as well: the collector of the reference may change a table while a program traverses it
+                // Confirm it in isolation: the reference's garbage collector may change a table during a traversal.
                 if (differ.get(i) && duel.differ(programs.subList(i, i + 1)).get(0)) {
                     differences.add("seed " + (from + i) + ":\n" + smallest(programs.get(i)));
                 }

@@ -11,28 +11,28 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What random programs are made of, as {@code programs.grammar} says it. */
+/** The grammar of random programs, parsed from {@code programs.grammar}. */
 final class ProgramGrammar {
     private static final Pattern MARK = Pattern.compile("<([a-z-]+)(?::([a-z]+))?>");
     private static final int UNKNOWN = 1000;
 
-    /** Text, or a mark: what is to be put there. */
+    /** Literal text, or a placeholder to expand. */
     record Part(String text, String mark, String kind) {
         boolean isText() {
             return mark.isEmpty();
         }
     }
 
-    /** One way to write something. */
+    /** One production of a nonterminal. */
     static final class Alternative {
         final int weight;
-        /** Words that say where it may stand. */
+        /** The contexts that this production requires. */
         final List<String> places;
 
         final List<Part> parts;
-        /** The kinds of which it needs a variable. */
+        /** The kinds of variable that must be in scope. */
         final List<String> variables;
-        /** How many kinds lie within each other at least. */
+        /** The minimum depth of its derivation. */
         int height = UNKNOWN;
 
         Alternative(int weight, List<String> places, List<Part> parts) {
@@ -133,7 +133,7 @@ final class ProgramGrammar {
         return alternatives == null
                 ? part.isText() || part.mark().equals("var") ? 0 : 2
                 : alternatives.stream()
-                        .filter(one -> one.variables.isEmpty() && one.places.isEmpty()) // those that always fit
+                        .filter(one -> one.variables.isEmpty() && one.places.isEmpty()) // always applicable
                         .mapToInt(one -> one.height)
                         .min()
                         .orElse(UNKNOWN);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Random programs within {@code EVAL} print what they print in a real server. */
+/** Compares the output of random programs inside {@code EVAL} with redis-server. */
 @BesideRedis
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 @Tag("once")

@@ -9,12 +9,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A program from a seed. It knows which variables are visible and of which kind, so that most of what it writes makes
- * sense; what may go wrong stands under {@code pcall}. Its loops are short, and functions are called only by those that
- * come after them, so it ends.
+ * A Lua program generated from a seed. The generator tracks the scope and kind of variables, so most statements are
+ * valid; those that may fail run under {@code pcall}. Programs terminate, because loops are short and a function calls
+ * only earlier ones.
  */
 final class RandomProgram {
-    /** The functions that programs use: what they print goes to {@code out}, their argument if there is one. */
+    /** Helper functions for programs. Output goes to {@code out}, the program's argument if it has one. */
     static final String PRELUDE = """
             local out = ... or io.write \
             local function print(...) local r = {} \
@@ -30,7 +30,7 @@ final class RandomProgram {
             local E = function(a, b) print('E', show(a), show(b)) return true end
             """;
 
-    /** For programs that are loaded as texts. */
+    /** Exposes the helper functions to chunks that are loaded from strings. */
     private static final String GLOBAL_PRELUDE =
             "_G.print, _G.show, _G.exact, _G.cut, _G.sure = print, show, exact, cut, sure\n";
 
@@ -89,12 +89,11 @@ final class RandomProgram {
 
     private static final int MAX_DEPTH = 6;
     private static final int MAX_LENGTH = 2_500;
-    /** A loop within a loop within a loop, or as many calls. */
+    /** Allows three nested loops, or calls of the same cost. */
     private static final int MAX_COST = 9;
 
     private static final int COST_OF_LOOP = 3;
 
-    /** A variable, or what can be called like one. */
     private record Variable(String kind, String name, int cost) {}
 
     private final ProgramGrammar grammar;
@@ -102,7 +101,7 @@ final class RandomProgram {
     private final SplittableRandom random;
     private final StringBuilder out = new StringBuilder(PRELUDE);
     private final List<Variable> scope = new ArrayList<>();
-    /** Declared by the statement that is being written. */
+    /** Variables declared by the current statement. */
     private List<Variable> declared = new ArrayList<>();
 
     private int names;
@@ -112,11 +111,11 @@ final class RandomProgram {
     private boolean inFunction;
     private boolean hasDots;
     private boolean inLoop;
-    /** What it costs to come here from the beginning of the function, and the most that was spent within it. */
+    /** Cost from the start of the current function to this point. {@code maxCost} is its maximum in the function. */
     private int cost;
 
     private int spent;
-    /** What it costs to call the function that was written last. */
+    /** Cost of calling the most recently generated function. */
     private int costOfFunction;
 
     private RandomProgram(ProgramGrammar grammar, long seed, boolean sandboxed) {
@@ -125,7 +124,7 @@ final class RandomProgram {
         random = new SplittableRandom(seed);
     }
 
-    /** The program of that seed; a sandboxed one has no globals of its own, for Redis refuses them. */
+    /** Generates the program for a seed. A sandboxed program defines no globals, because Redis rejects them. */
     static String of(ProgramGrammar grammar, long seed, boolean sandboxed) {
         RandomProgram program = new RandomProgram(grammar, seed, sandboxed);
         program.write();
@@ -201,7 +200,7 @@ final class RandomProgram {
         scope.subList(visible, scope.size()).clear();
     }
 
-    /** A text may begin a function, which has dots of its own or none, or end it. */
+    /** Returns true if {@code ...} is available after the text, which may open or close a function. */
     private boolean hasDotsAfter(String text, boolean outside) {
         int function = text.lastIndexOf("function(");
         int end = text.lastIndexOf("end");
@@ -215,7 +214,6 @@ final class RandomProgram {
         return new Variable(kind, kind.charAt(0) + Integer.toString(++names), 0);
     }
 
-    // ---- choices
 
     private Alternative choose(List<Alternative> alternatives, int more) {
         int limit = Integer.MAX_VALUE;
@@ -288,7 +286,6 @@ final class RandomProgram {
         }
     }
 
-    // ---- blocks
 
     private void block(String mark) {
         boolean isFunction = mark.equals("body") || mark.equals("dotted") || mark.equals("risk");
@@ -300,7 +297,7 @@ final class RandomProgram {
             inFunction = true;
             hasDots = mark.equals("dotted");
             inLoop = false;
-            if (!mark.equals("risk")) { // that one is called at once
+            if (!mark.equals("risk")) { // a protected block is called immediately
                 cost = 0;
                 spent = 0;
             }
@@ -332,9 +329,8 @@ final class RandomProgram {
         inLoop = places[3];
     }
 
-    // ---- programs within programs
 
-    /** A statement that is not part of this program. */
+    /** Generates a statement without adding it to this program. */
     private String apart() {
         int start = out.length();
         boolean[] places = {inFunction, hasDots, inLoop};
@@ -352,7 +348,7 @@ final class RandomProgram {
         return text;
     }
 
-    /** The words and signs of a text, and what is between them. */
+    /** Splits source text into tokens, including white space. */
     static List<String> tokens(String text) {
         List<String> tokens = new ArrayList<>();
         Matcher matcher = TOKEN.matcher(text);

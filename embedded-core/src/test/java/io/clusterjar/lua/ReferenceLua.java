@@ -6,9 +6,9 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The real Lua: one process runs many programs. */
+/** Runs batches of programs in one process of the reference Lua. */
 final class ReferenceLua implements LuaRunner {
-    /** Each program in an environment of its own; its length stands before it, and before what it prints. */
+    /** Runs each program in its own environment. Programs and their outputs are length-prefixed. */
     private static final String DRIVER = """
             local file = assert(io.open(arg[1], 'rb'))
             local forbidden = {print = 1, dofile = 1, loadfile = 1, require = 1, module = 1, getfenv = 1, setfenv = 1}
@@ -56,19 +56,18 @@ final class ReferenceLua implements LuaRunner {
             end
             """;
 
-    /** How many functions of C call each other beneath a program. */
+    /** The number of C frames below a program. */
     static final int CALLERS = 3;
 
     private static final int INSTRUCTIONS = 100_000;
 
     private final String driver;
 
-    /** Lets programs run as long as random ones need. */
     ReferenceLua() {
         this(INSTRUCTIONS);
     }
 
-    /** Lets each program run so many instructions. */
+    /** Limits each program to the given number of instructions. */
     ReferenceLua(int instructions) {
         driver = DRIVER.replace("INSTRUCTIONS", Integer.toString(instructions));
     }
@@ -79,13 +78,13 @@ final class ReferenceLua implements LuaRunner {
         while (all.size() < programs.size()) {
             all.addAll(tryToRun(programs.subList(all.size(), programs.size())));
             if (all.size() < programs.size()) {
-                all.add(TOO_LONG); // the one that it was killed in; the others begin anew
+                all.add(TOO_LONG); // the process was killed in this program; the rest run in a new one
             }
         }
         return all;
     }
 
-    /** What the programs print; fewer texts when one of them has no end. */
+    /** Returns the outputs. The list is shorter if a program did not terminate. */
     private List<String> tryToRun(List<String> programs) {
         ByteArrayOutputStream sources = new ByteArrayOutputStream();
         for (String program : programs) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A node that runs programs within a script: one {@code EVAL} runs many. They have to {@link #end}. */
+/** Runs a batch of programs on a server in one {@code EVAL}. The programs must first pass through {@link #end}. */
 final class ScriptRunner implements LuaRunner {
     private static final String DRIVER = """
             local results = {}
@@ -24,7 +24,7 @@ final class ScriptRunner implements LuaRunner {
             return results
             """;
 
-    /** What {@code unpack(t, 2^31, 1)} says. Builds of Redis 7.2 whose compiler took its overflow for impossible crash. */
+    /** The error of {@code unpack(t, 2^31, 1)}. Redis 7.2 crashes if its compiler optimised the overflow check away. */
     private static final String DEADLY = "too many results to unpack";
 
     private static final int CALLERS = 2;
@@ -36,7 +36,7 @@ final class ScriptRunner implements LuaRunner {
         this.client = client;
     }
 
-    /** The programs; in place of those that do not end, end a server or need a memory like its own, one that says so. */
+    /** Replaces programs that do not terminate, crash a server or exhaust its memory with a stub that reports this. */
     static List<String> end(List<String> programs) {
         List<String> tried = LuaProgram.sandbox(CALLERS).run(programs);
         return IntStream.range(0, programs.size())
@@ -54,7 +54,7 @@ final class ScriptRunner implements LuaRunner {
         words.addAll(programs);
         String reply = client.call(words.toArray(String[]::new));
         if (!reply.startsWith("*" + programs.size() + "\r\n")) {
-            // a program that has changed what the others stand on ends the whole script
+            // A program that changes shared state aborts the whole script.
             return programs.size() == 1 ? List.of(reply) : alone(programs);
         }
         List<String> printed = new ArrayList<>();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.clusterjar.lua.value.LuaTable;
 import org.junit.jupiter.api.Test;
 
-/** What scripts rely on where no other Lua can be asked. */
+/** Covers table behaviour that cannot be compared with the reference Lua. */
 class TablesTest {
     @Test
     void shouldStayWhatItWasWhereThereIsNoMemoryToGrow() {

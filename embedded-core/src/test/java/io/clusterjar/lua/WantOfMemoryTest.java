@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scripts for which there is no memory. */
 class WantOfMemoryTest {
     private final Lua lua = new Lua();
 
@@ -58,7 +57,7 @@ class WantOfMemoryTest {
                 .hasMessage("not enough memory");
     }
 
-    /** Nor are they taken for his who catches it. */
+    /** The abandoned frames must also not be mistaken for those of the {@code pcall} that catches the error. */
     @Test
     void shouldNotGoOnWithFunctionsThatCouldNotBeTold() {
         lua.globals().set("call", (JavaFunction) call -> call.returns(call.invoke(call.get(1))));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Payloads of a real Redis are read, and written again byte for byte; it takes back what we write. */
+/** Decodes {@code DUMP} payloads of redis-server, re-encodes them byte for byte, and restores the result there. */
 @BesideRedis(
         value = "--enable-debug-command yes",
         servers = {RealServer.REDIS_7_2, RealServer.REDIS_7_0, RealServer.REDIS_8_0, RealServer.VALKEY_8_1})
@@ -39,7 +39,7 @@ class DumpLikeRedisTest {
         client.call("FLUSHALL");
     }
 
-    /** Reads the real payload of {@code k}, demands its encoding, and lets the server take our payload back. */
+    /** Decodes the server's payload of {@code k}, checks its encoding, and restores the re-encoded payload there. */
     private Value readBack(String encoding) {
         byte[] payload = RealDump.dump(client, "k");
         assertThat(DumpPayload.verify(payload)).isTrue();
@@ -48,7 +48,7 @@ class DumpLikeRedisTest {
         assertThat(value.encoding()).isEqualTo(encoding);
         byte[] ours = DumpPayload.encode(value);
         if (ours[0] == RdbFormat.TYPE_SET_LISTPACK) {
-            return value; // an older server does not know it
+            return value; // Redis 7.0 does not support this type
         }
         assertThat(RealDump.restore(client, "copy", ours)).isEqualTo("+OK\r\n");
         assertThat(client.call("DEBUG", "DIGEST-VALUE", "copy")).isEqualTo(client.call("DEBUG", "DIGEST-VALUE", "k"));
@@ -148,8 +148,7 @@ class DumpLikeRedisTest {
         if (isOlder) {
             sameBytes("quicklist");
         } else {
-            readBack("quicklist"); // since 7.4 a node of its own is plain from less than a gigabyte on (redis/redis
-            // 12659)
+            readBack("quicklist"); // since 7.4, elements under 1 GB can be plain nodes (redis/redis#12659)
         }
     }
 
@@ -161,7 +160,7 @@ class DumpLikeRedisTest {
         }
         client.call("DEL", "k");
         client.call("SADD", "k", "a", "1", "");
-        readBack("listpack"); // Redis 7.0 has no listpacks of sets: it says a table, we take what 7.2 would
+        readBack("listpack"); // Redis 7.0 dumps a hash table, which loads as a listpack, as in 7.2
         for (int i = 0; i < 200; i++) {
             client.call("SADD", "k", "member" + i);
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code FUNCTION DUMP} and {@code RESTORE}, from a real server to ours and back. */
+/** Exchanges {@code FUNCTION DUMP} payloads between redis-server and an embedded node. */
 @BesideRedis(servers = {RealServer.REDIS_7_2, RealServer.REDIS_7_0, RealServer.REDIS_8_0, RealServer.VALKEY_8_1})
 class FunctionsPayloadLikeRedisTest {
     private static final String ONE = "#!lua name=one\nredis.register_function('f', function() return 1 end)";
@@ -71,7 +71,7 @@ class FunctionsPayloadLikeRedisTest {
         return FunctionsPayload.encode(Arrays.stream(sources).map(Bytes::latin1).toList(), true, bytes -> true);
     }
 
-    /** Restores it on both, and looks at what they hold then. */
+    /** Restores the payload on both servers and compares the resulting libraries. */
     private void restore(byte[] payload, String... policy) {
         byte[][] words = new byte[3 + policy.length][];
         words[0] = Bytes.latin1("FUNCTION");
@@ -130,7 +130,7 @@ class FunctionsPayloadLikeRedisTest {
         restore(DumpPayload.encode(io.clusterjar.store.StringValue.of(5)));
         for (int type : new int[] {0, 246, 250, 255}) {
             if (type == 246 && isOlder) {
-                continue; // 7.0 still reads what its release candidates wrote
+                continue; // 7.0 still reads the format of its release candidates
             }
             byte[] changed = payload(LONG);
             changed[0] = (byte) type;

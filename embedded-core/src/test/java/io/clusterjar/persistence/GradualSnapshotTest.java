@@ -16,7 +16,7 @@ class GradualSnapshotTest {
     @Test
     void shouldStopWhenItsTimeIsOver() {
         Keyspace keyspace = new Keyspace(1, 1, false);
-        for (int i = 0; i < KEYS; i++) { // what compresses well takes long, and few bytes
+        for (int i = 0; i < KEYS; i++) { // compressible values take long to write but produce few bytes
             keyspace.db(0).put(Bytes.latin1("key:" + i), StringValue.of(Bytes.latin1("again ".repeat(100))), false);
         }
         GradualSnapshot snapshot = new GradualSnapshot(

@@ -25,7 +25,7 @@ class LzfTest {
             System.arraycopy(in, 0, shifted, offset, in.length);
             int size = lzf.compress(shifted, offset, in.length, out, in.length - 4);
             byte[] again = new byte[in.length];
-            assertThat(new Lzf().compress(in, 0, in.length, again, in.length - 4)) // which has seen few bytes
+            assertThat(new Lzf().compress(in, 0, in.length, again, in.length - 4)) // a fresh compressor
                     .isEqualTo(size);
             assertThat(again).isEqualTo(out);
             if (size > 0) {

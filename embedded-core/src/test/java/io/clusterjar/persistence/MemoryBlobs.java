@@ -5,7 +5,7 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** A store for as many bytes as it is told, without a file. It may be closed in order, lost, or damaged. */
+/** An in-memory {@link BlobStore} that can simulate a size limit and data loss. */
 public final class MemoryBlobs implements BlobStore {
     private final TreeMap<Long, byte[]> pieces = new TreeMap<>();
     private long last;
@@ -13,7 +13,7 @@ public final class MemoryBlobs implements BlobStore {
     private long limitBytes = Long.MAX_VALUE;
     private boolean open = true;
 
-    /** Refuses what would be more. */
+    /** Sets the size beyond which writes are rejected. */
     public void limit(long newLimitBytes) {
         limitBytes = newLimitBytes;
     }
@@ -23,7 +23,7 @@ public final class MemoryBlobs implements BlobStore {
         return pieces.size();
     }
 
-    /** Loses a piece. */
+    /** Drops the oldest chunk. */
     public void damage() {
         pieces.pollFirstEntry();
     }
@@ -90,7 +90,7 @@ public final class MemoryBlobs implements BlobStore {
         open = false;
     }
 
-    /** Gives the same store to one node after the other. */
+    /** Returns an opener that passes this store to each successive node. */
     public Opener opener() {
         return new Opener() {
             @Override

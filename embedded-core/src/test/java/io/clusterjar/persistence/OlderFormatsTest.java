@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Values as Redis before 7.0 wrote them, put together by hand from the description of their formats. */
+/** Reads value encodings from before Redis 7.0. The payloads are built from the format descriptions. */
 class OlderFormatsTest {
     /**
      * "a", 5 (immediate), -1 (8 bits), 1000 (16), -70000 (24), 70000000 (32), 2^40 (64), 70 times x (14-bit length).
@@ -64,7 +64,7 @@ class OlderFormatsTest {
 
     @Test
     void shouldReadLongStringsAndLongPreviousLengthsOfZiplists() {
-        String large = "80" + "00000102" + "79".repeat(258); // 32-bit length, greatest byte first
+        String large = "80" + "00000102" + "79".repeat(258); // 32-bit length, big-endian
         Listpack list = Ziplist.read(Bytes.fromHex(ziplist(2, "00" + large + "fe08010000" + "0162")));
         assertThat(Bytes.text(list.get(list.first()))).isEqualTo("y".repeat(258));
         assertThat(Bytes.text(list.get(list.last()))).isEqualTo("b");

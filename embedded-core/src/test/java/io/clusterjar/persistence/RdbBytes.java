@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.IntSupplier;
 
-/** RDB files as arrays, for tests that look at them or damage them. */
+/** RDB files as byte arrays, for tests that inspect or corrupt them. */
 final class RdbBytes {
     static final RdbInfo INFO = RdbInfo.of("7.2.4", 1_700_000_000_000L, 1000);
 
@@ -24,7 +24,7 @@ final class RdbBytes {
         return bytes.toByteArray();
     }
 
-    /** A file that gives {@code pieceBytes} at a time, however many are asked for. */
+    /** Returns a source that delivers at most {@code chunkBytes} per read. */
     static Source inPieces(byte[] file, IntSupplier pieceBytes) {
         Source whole = Source.of(file);
         return new Source() {

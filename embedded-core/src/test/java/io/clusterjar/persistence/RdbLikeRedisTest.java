@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A file of a real Redis is read, written again, and loaded by another real Redis that then holds the same. */
+/** Loads an RDB file of redis-server, rewrites it, and checks that a second redis-server loads the same data. */
 class RdbLikeRedisTest {
     private static final long NOW_MS = 1_700_000_000_000L;
 

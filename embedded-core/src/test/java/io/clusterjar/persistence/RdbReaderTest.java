@@ -82,7 +82,7 @@ class RdbReaderTest {
         byte[] noise = new byte[300_000];
         random.nextBytes(noise);
         keyspace.db(0).put(Bytes.latin1("noise"), StringValue.of(noise), false);
-        byte[] half = Arrays.copyOf(noise, 600_000); // compressed to half of it
+        byte[] half = Arrays.copyOf(noise, 600_000); // compresses to half its size
         keyspace.db(0).put(Bytes.latin1("half"), StringValue.of(half), false);
         byte[] file = RdbBytes.of(keyspace);
         Keyspace other = new Keyspace(1, 1, false);
@@ -127,16 +127,16 @@ class RdbReaderTest {
         "'',0",
         "4142434445303031310a,0",
         "524544495330303133ff,5", // no signature; version 13
-        HEAD + "f6,9", // an unripe opcode
+        HEAD + "f6,9", // pre-release opcode
         HEAD + "0f016b,12",
         HEAD + "13016b,12",
         HEAD + "15016b,12", // streams
         HEAD + "07016b,12",
         HEAD + "16016b,12",
-        HEAD + "08016b,12", // modules, newer hashes, unused
+        HEAD + "08016b,12", // modules, newer hashes, unused type
         HEAD + "00016bffffffff,12", // unknown string encoding
-        HEAD + "00016b81ffffffffffffffff,12", // announced length beyond all bounds
-        HEAD + "00016bc3058000bfffff0000000000,12" // compressed claims too much
+        HEAD + "00016b81ffffffffffffffff,12", // declared length out of range
+        HEAD + "00016bc3058000bfffff0000000000,12" // implausible uncompressed length
     })
     void shouldNameTheByteThatIsWrong(String hex, long offset) {
         assertThatThrownBy(() -> load(Bytes.fromHex(hex)))
@@ -146,7 +146,7 @@ class RdbReaderTest {
 
     @Test
     void shouldReadWhatItKnowsOfTheFilesOfRedis8AndNameTheRest() {
-        String file = "524544495330303132" + "fe00" + "f4050201" + "00016bc007"; // sizes of a slot, and a key
+        String file = "524544495330303132" + "fe00" + "f4050201" + "00016bc007"; // slot info and a key
         RdbLoader loader = load(Bytes.fromHex(file + "ff0000000000000000"));
         assertThat(loader.loaded()).isEqualTo(1);
         assertThatThrownBy(() -> load(Bytes.fromHex(file + "190168")))
@@ -159,7 +159,7 @@ class RdbReaderTest {
         List<String> seen = new ArrayList<>();
         String rdb = HEAD + "f7010202" + "018000000005" + "0203" + "0503616263" + "040000000000000000" + "0300000000"
                 + "00" // module data
-                + "fe01" + "fd01000000" + "f905" + "00016bc007" // 1 s after 1970, frequency 5
+                + "fe01" + "fd01000000" + "f905" + "00016bc007" // expires 1 s after the epoch, frequency 5
                 + "fc0200000000000000" + "f807" + "00016cc008"
                 + "ff0000000000000000";
         RdbReader.readAll(
@@ -173,7 +173,7 @@ class RdbReaderTest {
     @Test
     void shouldCountIdleTimeFromTheLoadUnlessTheFileSaysIt() {
         Keyspace keyspace = new Keyspace(1, 1, false);
-        String keys = "00016ac007" + "f905" + "00016bc007" + "f807" + "00016cc008"; // used often, long ago
+        String keys = "00016ac007" + "f905" + "00016bc007" + "f807" + "00016cc008"; // no metadata, LFU, LRU
         RdbLoader loader = loader(keyspace, NOW_MS, false);
         RdbReader.readAll(Bytes.fromHex(HEAD + keys + "ff0000000000000000"), loader, EncodingLimits.DEFAULT);
         int nowSeconds = (int) (NOW_MS / 1000);

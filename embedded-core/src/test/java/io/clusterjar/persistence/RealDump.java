@@ -4,13 +4,16 @@ import io.clusterjar.base.Bytes;
 import io.clusterjar.testing.RespClient;
 import java.util.Arrays;
 
-/** Payloads of a real server, turned from its RDB version to ours and back: only the footer differs. */
+/**
+ * Converts payloads and files between the RDB versions of redis-server and the embedded node. Only the version and the
+ * checksum change.
+ */
 final class RealDump {
     static final int OLDER_VERSION = 10;
 
     private RealDump() {}
 
-    /** The payload of {@code key} as our version would have it. */
+    /** Dumps {@code key} and converts the payload to the embedded RDB version. */
     static byte[] dump(RespClient client, String key) {
         byte[] reply = client.call(Bytes.latin1("DUMP"), Bytes.latin1(key));
         int start = 0;
@@ -20,7 +23,7 @@ final class RealDump {
         return withVersion(Arrays.copyOfRange(reply, start + 1, reply.length - 2), RdbFormat.VERSION);
     }
 
-    /** Restores one of our payloads; the server's reply. */
+    /** Restores an embedded node's payload and returns the server's reply. */
     static String restore(RespClient client, String key, byte[] payload) {
         return Bytes.text(client.call(
                 Bytes.latin1("RESTORE"),
@@ -38,7 +41,7 @@ final class RealDump {
         return changed;
     }
 
-    /** One of our files as an older server would read it. */
+    /** Converts an RDB file to version 10, which Redis 7.0 can load. */
     static byte[] olderFile(byte[] file) {
         byte[] changed = file.clone();
         System.arraycopy(Bytes.latin1("0010"), 0, changed, 5, 4);

@@ -32,13 +32,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Streams of a real server are read, and written again byte for byte; it takes back what we write. Redis 7.0 has the
- * second version of their format, we and later ones have the third: the type's number and the consumers' active times
- * apart they are the same.
+ * Decodes stream payloads of redis-server, re-encodes them byte for byte, and restores them there. Redis 7.0 uses
+ * version 2 of the format, and later releases version 3. They differ only in the type byte and the consumers' active
+ * times.
  */
 @BesideRedis(
         value = "--enable-debug-command yes",
-        servers = {RealServer.REDIS_7_2, RealServer.REDIS_7_0, RealServer.VALKEY_8_1}) // files of 8.0 are newer
+        servers = {RealServer.REDIS_7_2, RealServer.REDIS_7_0, RealServer.VALKEY_8_1}) // 8.0 has a newer RDB version
 @Tag("once")
 class StreamDumpLikeRedisTest {
     private static final long RECENT_MS = 24L * 3600 * 1000;
@@ -60,12 +60,12 @@ class StreamDumpLikeRedisTest {
         client.call("FLUSHALL");
     }
 
-    /** One of our payloads as the server would have made it. */
+    /** Converts a payload to the server's format. */
     private byte[] asTheirs(byte[] payload) {
         return isOlder ? secondVersion(payload) : payload;
     }
 
-    /** One of our payloads as Redis 7.0 would have made it: each consumer's second time is left out. */
+    /** Converts a payload to the Redis 7.0 format by dropping each consumer's active time. */
     private static byte[] secondVersion(byte[] payload) {
         assertThat(payload[0]).isEqualTo((byte) RdbFormat.TYPE_STREAM_LISTPACKS_3);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -170,11 +170,11 @@ class StreamDumpLikeRedisTest {
         out.length(1);
         out.string(made.nodeId(0).toBytes());
         out.string(made.nodePack(0).bytes());
-        for (long number : new long[] {2, 9, 9, 1}) { // length, last id, one group
+        for (long number : new long[] {2, 9, 9, 1}) { // length, last ID, one group
             out.length(number);
         }
         out.string(Bytes.latin1("g"));
-        for (long number : new long[] {3, 3, 1}) { // its last id, one entry pending
+        for (long number : new long[] {3, 3, 1}) { // the group's last ID, one pending entry
             out.length(number);
         }
         out.raw(new StreamId(3, 3).toBytes(), 0, 16);
@@ -262,7 +262,7 @@ class StreamDumpLikeRedisTest {
                 .isInstanceOf(CorruptRdb.class);
     }
 
-    /** Whatever was read can be walked over and written without any exception. */
+    /** Checks that a decoded stream can be iterated, encoded and trimmed without an exception. */
     private static void walk(StreamValue read) {
         for (boolean reverse : new boolean[] {false, true}) {
             io.clusterjar.store.StreamCursor cursor = read.cursor(StreamId.MIN, StreamId.MAX, reverse);

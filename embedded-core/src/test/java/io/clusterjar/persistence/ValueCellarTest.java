@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Keys whose values are mostly elsewhere are like any others. */
+/** Checks that a keyspace with off-heap values behaves like one on the heap. */
 @Tag("once")
 class ValueCellarTest {
     private final MemoryBlobs blobs = new MemoryBlobs();
@@ -52,7 +52,7 @@ class ValueCellarTest {
         entry.willChange();
     }
 
-    /** Does the same to both. */
+    /** Applies the same random changes to both keyspaces. */
     private void change(Keyspace plain, Keyspace stowed, int steps) {
         for (int i = 0; i < steps; i++) {
             byte[] key = bytes("key-" + random.nextInt(300));
@@ -189,7 +189,7 @@ class ValueCellarTest {
         assertThat(blobs.count()).isZero();
     }
 
-    // ---- images
+    // ---- checkpoint images
 
     private static byte[] image(Keyspace keys) {
         assertThat(keys.prepareImage()).isTrue();
@@ -214,7 +214,7 @@ class ValueCellarTest {
         cellar.begin();
         cellar.keep();
         String digest = new Digest().of(plain);
-        change(new Keyspace(2, 7, false), stowed, 5000); // what the image knows of stays
+        change(new Keyspace(2, 7, false), stowed, 5000); // values that the image references must survive
 
         Keyspace again = new Keyspace(2, 99, false);
         read(image, again);
@@ -270,7 +270,7 @@ class ValueCellarTest {
     void shouldKnowAValueThatWasCopiedWhenItWouldComeBackInAnotherForm() {
         HashValue hash = new HashValue();
         hash.set(bytes("field"), text(1));
-        hash.toTable(); // as for a longer field that is gone again
+        hash.toTable(); // as if a long field had been added and removed
         long ticket = cellar.put(hash);
 
         assertThat(cellar.holds(ticket, hash)).isTrue();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A disk with the rules of Windows: a file that is open or mapped cannot be renamed, replaced or deleted. */
+/** A disk with Windows semantics: an open or mapped file cannot be renamed, replaced or deleted. */
 public final class WindowsDisk implements Disk {
     private static final String MAPPED_FILE = "values/values-0.map";
 
@@ -21,7 +21,7 @@ public final class WindowsDisk implements Disk {
         this.violations = violations;
     }
 
-    /** Adds a value store whose file counts as open from its opening until its opener is closed. */
+    /** Adds a value store whose file counts as open until its opener is closed. */
     public WindowsDisk withValueStore(long tailBytes) {
         BlobStore.Opener blobs = new MemoryBlobs().opener();
         BlobStore.Opener mapping = new BlobStore.Opener() {

@@ -69,7 +69,7 @@ class DatabaseTest {
         assertThat(db.expiresCount()).isZero();
     }
 
-    /** What a key should hold: bytes, or a list when they are null; and when it expires. */
+    /** The expected value and expiry time of a key. A null {@code text} means a list. */
     private record Expected(byte @Nullable [] text, long expireAtMs) {}
 
     @Test
@@ -179,7 +179,7 @@ class DatabaseTest {
         KeyEntry old = db.put(bytes("old"), StringValue.of(bytes("a text of some length")), false);
         Value value = old.value();
         db.remove(old);
-        db.put(bytes("other"), value, false); // longer, so that the text begins elsewhere in the same place
+        db.put(bytes("other"), value, false); // longer key, so the value starts at another offset in the reused block
         old = Objects.requireNonNull(db.find(bytes("other")));
         value = old.value();
         db.remove(old);
@@ -193,7 +193,8 @@ class DatabaseTest {
     void shouldReplaceAValueWithOneWhosePlaceTheKeyGetsWhenItExpiresNoMore() {
         KeyEntry target = db.put(bytes("t"), StringValue.of(bytes("x".repeat(40))), false);
         db.setExpire(target, 1000);
-        db.put(bytes("t"), StringValue.of(bytes("short")), true); // just long enough with its end to stay there
+        // with its expiry time, just long enough to keep its block
+        db.put(bytes("t"), StringValue.of(bytes("short")), true);
         KeyEntry old = db.put(bytes("o"), StringValue.of(bytes("abcdefgh")), false);
         Value value = old.value();
         db.remove(old);
@@ -221,7 +222,7 @@ class DatabaseTest {
         byte[] keys = bytes("key:00001key:39999key:none.");
         int[] offsets = {0, 9, 18, 0};
         int[] lengths = {9, 9, 9, 0};
-        db.bringNear(keys, offsets, lengths, 4); // there is nothing yet
+        db.bringNear(keys, offsets, lengths, 4); // the table is still empty
         for (int i = 0; i < 40_000; i++) {
             put(String.format("key:%05d", i));
         }

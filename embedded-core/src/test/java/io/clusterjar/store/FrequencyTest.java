@@ -11,7 +11,7 @@ class FrequencyTest {
     private static final long MINUTE_MS = 60_000;
     private static final long NOW_MS = 1_700_000_000_000L;
 
-    /** The table of redis.conf: log factor, uses, counter. It holds about, for chance has a say. */
+    /** Uses the table in redis.conf: log factor, hits, counter. The counter is probabilistic, so it is approximate. */
     @ParameterizedTest
     @CsvSource({
         "0, 100, 105",
@@ -53,6 +53,7 @@ class FrequencyTest {
     void shouldFallByTheMinutesPassedWhenTheMinutesBeginAnew() {
         long lastMinuteMs = 0xFFFFL * MINUTE_MS;
         int note = Frequency.note(100, lastMinuteMs);
-        assertThat(Frequency.counter(note, lastMinuteMs + 11 * MINUTE_MS, 1)).isEqualTo(90); // one short, as in Redis
+        // one minute short, as in Redis
+        assertThat(Frequency.counter(note, lastMinuteMs + 11 * MINUTE_MS, 1)).isEqualTo(90);
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A list against {@code java.util}, and the points at which Redis 7.2 changes its encoding. */
+/** Compares a list with a {@code java.util} model, and checks the encoding thresholds of Redis 7.2. */
 class ListValueTest {
     private static void push(ListValue list, boolean atHead, String element) {
         byte[] bytes = Bytes.latin1(element);
@@ -106,7 +106,7 @@ class ListValueTest {
         assertThat(list.nodes()).allMatch(node -> node.count() <= 3);
     }
 
-    /** From its head there is no way to the end of this one. */
+    /** Unlinks the head node, so that a traversal from the head would fail. */
     @Test
     void shouldRemoveNearTheEndWithoutPassingTheWholeList() {
         ListValue list = new ListValue(3);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a database says that it takes is what the JVM holds for it, to within a fifth. */
+/** Checks that a database reports its heap usage to within 20%. */
 @Tag("slow")
 class MemoryBytesTest {
     private enum Data {
@@ -97,7 +97,7 @@ class MemoryBytesTest {
     }
 
     private static long usedBytes() {
-        for (int i = 0; i < 4; i++) { // the serial collector lets some garbage lie, but not in every fourth collection
+        for (int i = 0; i < 4; i++) { // the serial collector compacts fully only in every fourth collection
             System.gc();
         }
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
@@ -113,17 +113,19 @@ class MemoryBytesTest {
     }
 
     /**
-     * Fills a database with each kind of data and clears it. In a JVM of its own, for elsewhere others let memory go in
-     * the meantime.
+     * Fills and clears a database with each kind of data. Runs in a separate JVM, because other tests would release
+     * memory during the measurement.
      */
     static final class Measurement {
         private Measurement() {}
 
-        /** Prints a line for each: its name, what the database said per byte that the JVM held, and what it says when empty. */
+        /**
+         * Prints one line per kind: its name, the ratio of reported to actual bytes, and the reported bytes when empty.
+         */
         public static void main(String[] words) {
-            usedBytes(); // what the JVM's own start leaves
+            usedBytes(); // collects the garbage of JVM start-up
             for (Data data : Data.values()) {
-                Database db = filled(data); // in a frame of its own, which would hold what is let go below
+                Database db = filled(data); // in a separate frame, so that no local variable retains the data
                 long full = usedBytes();
                 long said = db.memoryBytes();
                 db.clear();

@@ -70,7 +70,7 @@ class NextArrayTest {
             byte[] key = Bytes.latin1("key:" + i);
             plain.db(0).put(key, StringValue.of(i), false);
             ahead.db(0).put(key, StringValue.of(i), false);
-            if (i % 3 == 0) { // some are ready in time
+            if (i % 3 == 0) { // only some arrays are ready in time
                 asked.forEach(Runnable::run);
                 asked.clear();
             }

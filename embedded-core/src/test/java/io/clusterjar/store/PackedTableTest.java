@@ -166,7 +166,7 @@ class PackedTableTest {
     @Test
     void shouldEmptyLongPagesWhileEntriesComeAndGo() {
         SplittableRandom random = new SplittableRandom(7);
-        int keys = 450_000; // more than one array of buckets, and pages of up to 2 MB
+        int keys = 450_000; // several bucket arrays, and pages of up to 2 MB
         for (int i = 0; i < keys; i++) {
             table.resize(add(i), 40 + random.nextInt(60), false);
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 
 class PagesTest {
-    /** Longer than what shares a page with others. */
+    /** Large enough to get a dedicated page. */
     private static final int LONG_BYTES = 20_000;
 
     private static final int LIMIT = 8;
@@ -16,7 +16,7 @@ class PagesTest {
     @Test
     void shouldSayThatItIsFullBeforeAnythingHasChanged() {
         int last = Pages.NONE;
-        for (int i = 1; i < LIMIT; i++) { // the first page is for what is short
+        for (int i = 1; i < LIMIT; i++) { // the first page is reserved for small blocks
             last = pages.allocate(LONG_BYTES);
             pages.page(last)[LONG_BYTES - 1] = (byte) i;
         }

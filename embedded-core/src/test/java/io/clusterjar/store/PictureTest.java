@@ -55,7 +55,7 @@ class PictureTest {
         return all;
     }
 
-    /** One change of any kind, as commands make them. */
+    /** Applies one random modification, as a command would. */
     private void change(SplittableRandom random) {
         Database database = keyspace.db(random.nextInt(DATABASES));
         byte[] key = Bytes.latin1("key" + random.nextInt(400));

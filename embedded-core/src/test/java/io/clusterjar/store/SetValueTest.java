@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A set against {@code java.util}, and the points at which Redis 7.2 changes its encoding. */
+/** Compares a set with a {@code java.util} model, and checks the encoding thresholds of Redis 7.2. */
 class SetValueTest {
     private static boolean add(SetValue set, String member) {
         byte[] bytes = Bytes.latin1(member);

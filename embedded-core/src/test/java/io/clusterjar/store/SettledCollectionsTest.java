@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Small collections live in pages, and are changed as if they did not. */
+/** Checks that small collections stored inline in pages can be modified like heap objects. */
 class SettledCollectionsTest {
     private final Database db = new Database(0, 3, false);
 

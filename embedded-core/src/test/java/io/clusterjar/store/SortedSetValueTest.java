@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A sorted set against {@code java.util}, and the points at which Redis 7.2 changes its encoding. */
+/** Compares a sorted set with a {@code java.util} model, and checks the encoding thresholds of Redis 7.2. */
 class SortedSetValueTest {
     private static final EncodingLimits LIMITS = EncodingLimits.DEFAULT;
 

@@ -81,7 +81,7 @@ class StreamValueTest {
         stream.append(id(1, 0), words("a long name of a field", "1"), 0, MAX_BYTES, 0);
         int one = stream.nodePack(0).lengthBytes();
         stream.append(id(2, 0), words("a long name of a field", "2"), 0, MAX_BYTES, 0);
-        assertThat(stream.nodePack(0).lengthBytes() - one).isEqualTo(10); // five small numbers
+        assertThat(stream.nodePack(0).lengthBytes() - one).isEqualTo(10); // five small integers
         stream.append(id(3, 0), words("another long name", "3"), 0, MAX_BYTES, 0);
         assertThat(entries(stream.cursor(StreamId.MIN, StreamId.MAX, false)))
                 .containsExactly(

@@ -3,11 +3,11 @@ package io.clusterjar.testing;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
-/** What work takes of the heap, whether it keeps it or not. */
+/** Heap measurements. */
 public final class Allocated {
     private Allocated() {}
 
-    /** How many bytes the calling thread allocates for {@code work}. */
+    /** Returns the number of bytes that the calling thread allocates while it runs {@code work}. */
     public static long bytes(Runnable work) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
@@ -15,7 +15,7 @@ public final class Allocated {
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
-    /** How many bytes of the heap are in use when nothing of it is garbage. */
+    /** Returns the heap usage after garbage collection. */
     public static long inUseBytes() {
         for (int i = 0; i < 3; i++) {
             System.gc();

@@ -9,10 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test class beside a real server, or several: it runs once for each, and its constructor and its methods may have a
- * {@link RealRedis} as parameter, and an {@code EmbeddedRedis} of the same options. Both are the same for all tests,
- * started when first asked for and stopped after the last. Beside a server that is missing, its tests are skipped and
- * say so, or fail ({@link RealServer}).
+ * Runs a test class once for each of the given real servers. Constructors and methods may take a {@link RealRedis} and
+ * an {@code EmbeddedRedis} with the same options. Both start on first use and are shared by all tests of the run. If a
+ * server is missing, its tests are skipped or fail (see {@link RealServer}).
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -20,9 +19,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("comparison")
 @ExtendWith(BesideRedisExtension.class)
 public @interface BesideRedis {
-    /** Further words of the server's command line, as in {@code "--hz 100"}. */
+    /** Additional server options, such as {@code "--hz 100"}. */
     String value() default "";
 
-    /** Which servers. What 7.2 does is what we do; others are asked where a node has to get on with them. */
+    /** The servers to run against. Redis 7.2 defines the expected behaviour; the others test interoperability. */
     RealServer[] servers() default RealServer.REDIS_7_2;
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Runs a class that is {@link BesideRedis} once beside each of its servers. */
+/** Runs a {@link BesideRedis} class once per server. */
 final class BesideRedisExtension implements ClassTemplateInvocationContextProvider {
     @Override
     public boolean supportsClassTemplate(ExtensionContext context) {
@@ -37,7 +37,6 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
         return Stream.of(beside.servers()).map(server -> new Beside(server, beside.value()));
     }
 
-    /** One run of the class. */
     private record Beside(RealServer server, String options) implements ClassTemplateInvocationContext {
         @Override
         public String getDisplayName(int invocationIndex) {
@@ -50,7 +49,7 @@ final class BesideRedisExtension implements ClassTemplateInvocationContextProvid
         }
     }
 
-    /** Starts the server, and the node that is compared with it, when they are first asked for. */
+    /** Starts the real server and the embedded node on first use. */
     private static final class Server
             implements TestInstancePreConstructCallback, ParameterResolver, AfterClassTemplateInvocationCallback {
         private final RealServer server;

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Several clients of one server, over sockets, that speak in turn; after each step it is written down what every one of
- * them was sent. Two servers that are alike give two equal conversations.
+ * Runs a script of several TCP clients against one server, and records what each client receives after each step.
+ * Equivalent servers produce equal transcripts.
  *
- * <p>A script is steps between {@code "; "}, each the letter of a client and a request. {@code #b} in a request is the
- * id of client b. {@code !replica} makes a client a replica: from then on it shows the stream. {@code !resp3} lets it
- * speak RESP3. {@code !leave} closes its connection, {@code !end} waits until the server has closed it.
+ * <p>Steps are separated by {@code "; "} and consist of a client letter and a request. {@code #b} expands to the ID of
+ * client b. {@code !replica} turns the client into a replica that records the replication stream, {@code !resp3}
+ * switches to RESP3, {@code !leave} closes the connection, and {@code !end} waits for the server to close it.
  */
 public final class Conversation implements AutoCloseable {
     private static final int READ_TIMEOUT_MS = 60_000;
@@ -28,15 +28,13 @@ public final class Conversation implements AutoCloseable {
     private final Map<Character, Socket> sockets = new TreeMap<>();
     private final Map<Character, String> ids = new TreeMap<>();
 
-    /** With the server on {@code port} of the loopback. */
+    /** Connects to a loopback port. */
     public Conversation(int port) throws IOException {
         this.port = port;
         control = connect();
     }
 
-    /**
-     * Plays a script on a server that was emptied before; a line for each step and each client that was sent something.
-     */
+    /** Flushes the server and runs a script. Returns one line for each step and client that received data. */
     public static List<String> of(int port, String script) throws IOException {
         try (Conversation conversation = new Conversation(port)) {
             conversation.ask("FLUSHALL");
@@ -44,7 +42,7 @@ public final class Conversation implements AutoCloseable {
         }
     }
 
-    /** Plays the steps of a script. */
+    /** Runs a script and returns its transcript. */
     public List<String> play(String script) throws IOException {
         List<String> seen = new ArrayList<>();
         for (String step : script.strip().split(";\\s+")) {
@@ -59,8 +57,8 @@ public final class Conversation implements AutoCloseable {
                 continue;
             }
             act(name, step.substring(2));
-            // What a client is owed leaves at the latest in the turn that answers a request that came later,
-            // and a long script lets one of these wait for its end.
+            // Pending replies are sent no later than the iteration that answers a later request. A long script also
+            // blocks one of these pings until it ends.
             ask("PING");
             ask("PING");
             ask("PING");
@@ -78,7 +76,7 @@ public final class Conversation implements AutoCloseable {
         Socket socket = sockets.get(name);
         switch (words) {
             case "!replica" -> {
-                ask("CONFIG SET repl-ping-replica-period 3600"); // no ping comes between, however long it takes
+                ask("CONFIG SET repl-ping-replica-period 3600"); // keeps PING out of the stream
                 becomeReplica(socket);
             }
             case "!resp3" -> {
@@ -95,7 +93,7 @@ public final class Conversation implements AutoCloseable {
         }
     }
 
-    /** Asks for something beside the script; the first line of the reply. */
+    /** Sends a request on the control connection and returns the first line of the reply. */
     public String ask(String words) throws IOException {
         send(control, words);
         return line(control);
@@ -118,7 +116,7 @@ public final class Conversation implements AutoCloseable {
     private static void becomeReplica(Socket socket) throws IOException {
         send(socket, "PSYNC ? -1");
         String line = "";
-        while (!line.startsWith("$")) { // +FULLRESYNC, and empty lines while the snapshot is made
+        while (!line.startsWith("$")) { // skips +FULLRESYNC and keep-alive newlines
             line = line(socket);
         }
         socket.getInputStream().skipNBytes(Long.parseLong(line.substring(1)));

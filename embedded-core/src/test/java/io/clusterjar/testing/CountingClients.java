@@ -15,8 +15,8 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 
 /**
- * Real clients that count, each on counters of its own, until they are told to stop. In the end every counter has to say
- * what its client was told last: less is a lost write, more is one that was done twice.
+ * Jedis threads that increment their own counters until stopped. Each counter must finally equal its last acknowledged
+ * value: less means a lost write, and more a duplicated one.
  */
 public final class CountingClients implements AutoCloseable {
     private static final int THREADS = 2;
@@ -29,9 +29,9 @@ public final class CountingClients implements AutoCloseable {
     private final ConcurrentLinkedQueue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
     private final List<CompletableFuture<Void>> threads = new ArrayList<>();
 
-    /** Starts them; returns when every counter has been written once. */
+    /** Writes every counter once, then starts the threads. */
     public CountingClients(String address) {
-        // Long, for who asks again after a time-out counts twice.
+        // The timeout is long, because a retry would increment twice.
         client = RedisClusterClient.builder()
                 .nodes(Set.of(HostAndPort.from(address)))
                 .clientConfig(
@@ -59,17 +59,17 @@ public final class CountingClients implements AutoCloseable {
         }
     }
 
-    /** How many counters there are, each with a key of its own. */
+    /** Returns the number of counter keys. */
     public int counters() {
         return told.length();
     }
 
-    /** How many writes were acknowledged so far. */
+    /** Returns the number of acknowledged writes. */
     public long writes() {
         return writes.get();
     }
 
-    /** Stops them and looks at every counter. */
+    /** Stops the threads and verifies every counter. */
     public void stopAndCheck() {
         stopped.set(true);
         threads.forEach(CompletableFuture::join);

@@ -3,18 +3,18 @@ package io.clusterjar.testing;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** What can become of bytes on a bad disk, on a bad line, or in the hands of somebody who means no good. */
+/** Corrupts byte arrays randomly, to imitate disk errors, network errors and malicious input. */
 public final class Damage {
     private static final long[] LENGTHS = {0, 1, 0x3f, 0x40, 0x3fff, 0x4000, 0xffff, 0x7fffffff, 0x80000000L, -1};
 
     private final SplittableRandom random;
 
-    /** All that it does follows from {@code seed}. */
+    /** Creates a mutator that is deterministic for the seed. */
     public Damage(long seed) {
         random = new SplittableRandom(seed);
     }
 
-    /** A damaged copy. */
+    /** Returns a corrupted copy. */
     public byte[] of(byte[] sound) {
         byte[] bytes = sound.clone();
         for (int times = 1 + random.nextInt(3); times > 0 && bytes.length > 0; times--) {
@@ -32,12 +32,12 @@ public final class Damage {
                 return Arrays.copyOf(bytes, at);
             }
             case 5 -> length(bytes, at);
-            case 6 -> { // a part again in another place
+            case 6 -> { // copy a range elsewhere
                 int from = random.nextInt(bytes.length);
                 int count = Math.min(1 + random.nextInt(40), bytes.length - Math.max(from, at));
                 System.arraycopy(bytes, from, bytes, at, count);
             }
-            default -> { // a part is missing
+            default -> { // remove a range
                 int end = Math.min(bytes.length, at + 1 + random.nextInt(20));
                 byte[] shorter = Arrays.copyOf(bytes, bytes.length - (end - at));
                 System.arraycopy(bytes, end, shorter, at, bytes.length - end);
@@ -47,12 +47,12 @@ public final class Damage {
         return bytes;
     }
 
-    /** Writes a length over what is there, in one of the ways in which formats write lengths. */
+    /** Overwrites bytes with a length field of random width and byte order. */
     private void length(byte[] bytes, int at) {
         long length = random.nextBoolean() ? LENGTHS[random.nextInt(LENGTHS.length)] : random.nextLong();
         int size = 1 << random.nextInt(4);
         int start = at;
-        if (random.nextBoolean() && size >= 4) { // as RDB marks those of four and eight bytes
+        if (random.nextBoolean() && size >= 4) { // RDB prefix for 32-bit and 64-bit lengths
             bytes[start++] = (byte) (size == 4 ? 0x80 : 0x81);
         }
         boolean littleEndian = random.nextBoolean();

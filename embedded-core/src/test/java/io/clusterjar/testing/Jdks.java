@@ -7,21 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The JDKs of this machine, from 17 on. */
+/** The installed JDKs of version 17 or later. */
 public final class Jdks {
-    /** Where they are looked for. */
+    /** The directory that is searched. */
     public static final Path INSTALLED = Path.of("/usr/lib/jvm");
 
     private Jdks() {}
 
-    /** This one and all others. */
+    /** Returns the home of the current JDK, followed by {@link #others}. */
     public static List<Path> all() throws IOException {
         List<Path> homes = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"))));
         homes.addAll(others());
         return homes;
     }
 
-    /** The homes of those of other versions than this one. */
+    /** Returns the homes of JDKs with another feature version. */
     public static List<Path> others() throws IOException {
         if (!Files.isDirectory(INSTALLED)) {
             return List.of();

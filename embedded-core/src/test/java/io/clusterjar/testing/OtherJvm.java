@@ -10,22 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Starts a class of the tests in a JVM of its own. */
+/** Starts a test class in a child JVM. */
 public final class OtherJvm {
     private OtherJvm() {}
 
-    /**
-     * Runs {@code main} with the class path of this JVM; what it prints as an error comes with what it prints.
-     *
-     * @param javaHome which JDK
-     * @param options of the JVM
-     */
+    /** Runs {@code main} with the class path of this JVM, and merges stderr into stdout. */
     public static Process start(String javaHome, List<String> options, Class<?> main, String... arguments)
             throws IOException {
         return start(Map.of(), javaHome, options, main, arguments);
     }
 
-    /** The same, with more in its environment. */
+    /** Runs {@code main} with additional environment variables. */
     public static Process start(
             Map<String, String> environment, String javaHome, List<String> options, Class<?> main, String... arguments)
             throws IOException {
@@ -44,7 +39,7 @@ public final class OtherJvm {
         return command;
     }
 
-    /** A runner may have a loader of its own for what it tests. */
+    /** Returns the class path. A test runner may load tests with its own class loader. */
     private static String classPath(ClassLoader loader) {
         if (!(loader instanceof URLClassLoader own)) {
             return System.getProperty("java.class.path");

@@ -6,14 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * A page of the documentation that is written by a test: it fails when the page says otherwise, and writes it with
- * {@code -Dclusterjar.test.write=true}.
- */
+/** Checks a generated documentation page. {@code -Dclusterjar.test.write=true} regenerates it. */
 public final class Page {
     private Page() {}
 
-    /** Demands that {@code docs/name} is {@code text}. */
+    /** Asserts that {@code docs/name} contains exactly {@code text}. */
     public static void check(String name, String text) throws IOException {
         Path page = Path.of("..", "docs", name);
         if (Boolean.getBoolean("clusterjar.test.write")) {

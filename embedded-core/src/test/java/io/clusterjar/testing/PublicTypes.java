@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** What users see of packages, by reflection. */
+/** Lists the public API by reflection. */
 public final class PublicTypes {
-    /** The packages that users see. */
+    /** The exported packages. */
     public static final List<String> PACKAGES = List.of(
             "io.clusterjar",
             "io.clusterjar.check",
@@ -23,7 +23,7 @@ public final class PublicTypes {
 
     private PublicTypes() {}
 
-    /** The public classes and interfaces of {@link #PACKAGES} that are not inside hidden ones, by name. */
+    /** Returns the accessible types of {@link #PACKAGES}, sorted by name. */
     public static List<Class<?>> all() {
         List<Class<?>> all = new ArrayList<>();
         new ClassFileImporter()
@@ -44,7 +44,7 @@ public final class PublicTypes {
                 && (type.getEnclosingClass() == null || isSeen(type.getEnclosingClass()));
     }
 
-    /** The public constructors and methods that a class itself declares and that users can call. */
+    /** Returns a type's public constructors and methods, except those inherited from outside the project. */
     public static List<Executable> calls(Class<?> type) {
         List<Executable> calls = new ArrayList<>();
         if (!Modifier.isAbstract(type.getModifiers())) {

@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * A real twemproxy on free ports of the loopback. Where the binary is missing the test is skipped, and says so, or fails
- * where servers are required.
+ * A twemproxy process on free loopback ports. If the binary is missing, the test is skipped or fails (see
+ * {@link OptionalProgram}).
  */
 public final class RealNutcracker implements AutoCloseable {
     private static final long START_TIMEOUT_MS = 10_000;
@@ -35,9 +35,9 @@ public final class RealNutcracker implements AutoCloseable {
     }
 
     /**
-     * Starts it and waits until each of its pools answers.
+     * Starts the process and waits until every pool accepts connections.
      *
-     * @param pools each the directives of a pool but for {@code listen}, as lines of YAML
+     * @param pools the YAML directives of each pool, without {@code listen}
      */
     public static RealNutcracker start(List<String> pools) {
         Path binary = OptionalProgram.NUTCRACKER.require();
@@ -46,7 +46,7 @@ public final class RealNutcracker implements AutoCloseable {
                 return start(binary, pools);
             } catch (IOException e) {
                 boolean taken = String.valueOf(e.getMessage()).contains("Address already in use");
-                if (!taken || attempt == ATTEMPTS) { // others look for free ports, too
+                if (!taken || attempt == ATTEMPTS) { // another process may have taken a port
                     throw new UncheckedIOException(e);
                 }
             }
@@ -89,7 +89,7 @@ public final class RealNutcracker implements AutoCloseable {
         return nutcracker;
     }
 
-    /** Ports that were free a moment ago, all different. */
+    /** Returns distinct ports that were free a moment ago. */
     private static int[] freePorts(int count) {
         List<ServerSocket> taken = new ArrayList<>();
         try {
@@ -129,12 +129,11 @@ public final class RealNutcracker implements AutoCloseable {
         }
     }
 
-    /** Where clients of a pool connect, from 0. */
+    /** Returns the port of the pool with the given zero-based index. */
     public int port(int pool) {
         return ports[pool];
     }
 
-    /** A new connection to a pool. */
     public RespClient connect(int pool) {
         try {
             return new RespClient(new Socket(InetAddress.getLoopbackAddress(), ports[pool]));
@@ -143,7 +142,7 @@ public final class RealNutcracker implements AutoCloseable {
         }
     }
 
-    /** What it tells at its port for statistics. */
+    /** Returns the output of the statistics port. */
     public String stats() {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), statsPort)) {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

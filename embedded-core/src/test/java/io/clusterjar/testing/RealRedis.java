@@ -13,10 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A real server on a free port of the loopback interface, in a directory of its own and without
- * persistence. Tests ask it what the right answer is.
- *
- * <p>Where the binary is missing the test is skipped, and says so, or fails ({@link RealServer}).
+ * A reference server process on a free loopback port, with a temporary directory and no persistence. If the binary is
+ * missing, the test is skipped or fails (see {@link RealServer}).
  */
 public final class RealRedis implements AutoCloseable {
     private static final long START_TIMEOUT_MS = 10_000;
@@ -46,19 +44,15 @@ public final class RealRedis implements AutoCloseable {
     }
 
     /**
-     * Starts a Redis 7.2 and waits until it answers.
+     * Starts Redis 7.2 and waits until it responds.
      *
-     * @param options further words of the command line, as in {@code "--hash-max-listpack-entries", "4"}
+     * @param options additional arguments, such as {@code "--hash-max-listpack-entries", "4"}
      */
     public static RealRedis start(String... options) {
         return start(RealServer.REDIS_7_2, options);
     }
 
-    /**
-     * Starts a server and waits until it answers.
-     *
-     * @param options further words of the command line, as in {@code "--hash-max-listpack-entries", "4"}
-     */
+    /** Starts the given server with additional arguments and waits until it responds. */
     public static RealRedis start(RealServer server, String... options) {
         Path binary = require(server);
         for (int attempt = 1; ; attempt++) {
@@ -72,7 +66,7 @@ public final class RealRedis implements AutoCloseable {
         }
     }
 
-    /** The binary of a server; without one the test is skipped, or fails where servers are required. */
+    /** Returns the server's binary. If it is missing, skips the test, or fails it if servers are required. */
     public static Path require(RealServer server) {
         return OptionalProgram.require(server.toString(), server.binary());
     }
@@ -90,7 +84,7 @@ public final class RealRedis implements AutoCloseable {
         } catch (IOException e) {
             try {
                 redis.close();
-            } catch (IllegalStateException ended) { // a port was taken meanwhile: another attempt has others
+            } catch (IllegalStateException ended) { // the port was taken; the next attempt uses another
                 e.addSuppressed(ended);
             }
             throw e;
@@ -98,7 +92,7 @@ public final class RealRedis implements AutoCloseable {
         return redis;
     }
 
-    /** A port that was free a moment ago: the one asked for by {@code clusterjar.test.redis.port}, or any. */
+    /** Returns a port that was free a moment ago, searching from {@code clusterjar.test.redis.port} if that is set. */
     private static int freePort() throws IOException {
         for (int port = Integer.getInteger("clusterjar.test.redis.port", 0); port != 0; port++) {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
@@ -127,7 +121,7 @@ public final class RealRedis implements AutoCloseable {
         }
     }
 
-    /** Between finding a free port and taking it another server may have done so. */
+    /** Fails if another server bound the port before {@code process} did. */
     static void requireOwn(Process process, RespClient client, int port) throws IOException {
         String info = client.call("INFO", "server");
         if (info.contains("process_id:") && !info.contains("process_id:" + process.pid() + "\r\n")) {
@@ -140,17 +134,15 @@ public final class RealRedis implements AutoCloseable {
         return Files.exists(file) ? Files.readString(file) : "(no log)";
     }
 
-    /** Which one it is. */
     public RealServer server() {
         return server;
     }
 
-    /** Its port on the loopback interface. */
     public int port() {
         return port;
     }
 
-    /** Its version, as in {@code 7.0.15}. */
+    /** Returns the version, such as {@code 7.0.15}. */
     public String version() {
         try (RespClient client = connect()) {
             String info = client.call("INFO", "server");
@@ -159,7 +151,7 @@ public final class RealRedis implements AutoCloseable {
         }
     }
 
-    /** Kills it by SIGKILL; its files stay. */
+    /** Kills the server with SIGKILL and keeps its files. */
     public void crash() {
         crashed = true;
         process.destroyForcibly();
@@ -170,7 +162,7 @@ public final class RealRedis implements AutoCloseable {
         }
     }
 
-    /** Starts it again after a crash, with the same command line and what its files say, and waits until it answers. */
+    /** Restarts a crashed server with the same command line and files, and waits until it responds. */
     public void restart() {
         try {
             process = run();
@@ -181,7 +173,6 @@ public final class RealRedis implements AutoCloseable {
         }
     }
 
-    /** A new connection. */
     public RespClient connect() {
         try {
             return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
@@ -191,7 +182,7 @@ public final class RealRedis implements AutoCloseable {
     }
 
     /**
-     * Stops the server and deletes its directory; one that has ended by itself has its log told. Closing twice is fine.
+     * Stops the server and deletes its directory. Throws with the log if the server exited unexpectedly. Idempotent.
      */
     @Override
     public void close() {
@@ -199,7 +190,7 @@ public final class RealRedis implements AutoCloseable {
             return;
         }
         boolean ended = !crashed && !process.isAlive();
-        // A child that writes a file would go on without its parent, and in a directory that is being deleted.
+        // A forked child would otherwise keep writing to the directory while it is deleted.
         List<ProcessHandle> family = Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .toList();
         family.forEach(ProcessHandle::destroyForcibly);

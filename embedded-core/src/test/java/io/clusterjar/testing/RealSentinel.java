@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** A real sentinel on a free port of the loopback interface, with a configuration file in a directory of its own. */
+/** A Sentinel process on a free loopback port, with its configuration file in a temporary directory. */
 public final class RealSentinel implements AutoCloseable {
     private static final long START_TIMEOUT_MS = 10_000;
     private static final int ATTEMPTS = 5;
@@ -28,10 +28,9 @@ public final class RealSentinel implements AutoCloseable {
     }
 
     /**
-     * Starts one and waits until it answers.
+     * Starts a Sentinel and waits until it responds. Skips the test if the server's binary is missing.
      *
-     * @param server whose binary it is; one that is missing lets the test be skipped
-     * @param lines of its configuration file, as in {@code "sentinel monitor mymaster 127.0.0.1 6379 2"}
+     * @param lines configuration directives, such as {@code "sentinel monitor mymaster 127.0.0.1 6379 2"}
      */
     public static RealSentinel start(RealServer server, String... lines) {
         Path binary = RealRedis.require(server);
@@ -62,7 +61,7 @@ public final class RealSentinel implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         try {
             sentinel.awaitAnswer();
-        } catch (IOException e) { // a port was taken meanwhile: another attempt has another
+        } catch (IOException e) { // the port was taken; the next attempt uses another
             sentinel.close();
             throw e;
         }
@@ -85,12 +84,10 @@ public final class RealSentinel implements AutoCloseable {
         }
     }
 
-    /** Its port on the loopback interface. */
     public int port() {
         return port;
     }
 
-    /** A new connection. */
     public RespClient connect() {
         try {
             return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
@@ -99,7 +96,7 @@ public final class RealSentinel implements AutoCloseable {
         }
     }
 
-    /** Its configuration file as it is now. */
+    /** Returns the current content of the configuration file. */
     public String file() {
         try {
             return Files.readString(directory.resolve("sentinel.conf"));
@@ -108,7 +105,7 @@ public final class RealSentinel implements AutoCloseable {
         }
     }
 
-    /** Kills it and deletes its directory. Closing twice is fine. */
+    /** Kills the process and deletes its directory. Idempotent. */
     @Override
     public void close() {
         process.destroyForcibly();

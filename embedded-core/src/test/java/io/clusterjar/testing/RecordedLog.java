@@ -13,7 +13,6 @@ public final class RecordedLog implements ClusterTrace {
         lines.add((severity == Severity.WARNING || severity == Severity.FAULT ? "# " : "* ") + text);
     }
 
-    /** Returns the lines so far. */
     public List<String> lines() {
         return List.copyOf(lines);
     }

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The real {@code redis-cli}. */
+/** Runs {@code redis-cli}. */
 public final class RedisCli {
     private static final int PATIENCE_SECONDS = 60;
     private static final int MOST_QUESTIONS = 4;
 
     private RedisCli() {}
 
-    /** The one of 7.2, or else of the server on the {@code PATH}; without either the test is skipped, or fails. */
+    /** Returns the binary of Redis 7.2, or else that of 7.0. If both are missing, the test is skipped or fails. */
     public static String binary() {
         return RealServer.REDIS_7_2
                 .binary()
@@ -27,7 +27,7 @@ public final class RedisCli {
                         .toString());
     }
 
-    /** Runs it; all that it printed, and {@code exit 0} in a last line. */
+    /** Returns the output, followed by a line such as {@code exit 0}. */
     public static String run(String... words) {
         return run("", words);
     }
@@ -51,7 +51,7 @@ public final class RedisCli {
         }
     }
 
-    /** Runs {@code redis-cli --cluster verb address words}, and says yes to whatever it asks. */
+    /** Runs {@code redis-cli --cluster verb address args} and confirms every prompt. */
     public static String cluster(String verb, String address, String... words) {
         List<String> line = new ArrayList<>(List.of("--cluster", verb, address));
         line.addAll(List.of(words));

@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A blocking connection that sends requests and shows each reply as the bytes that came. */
+/** A blocking RESP client that returns replies as raw bytes. */
 public final class RespClient implements AutoCloseable {
     private static final int READ_TIMEOUT_MS = 60_000;
 
@@ -18,7 +18,7 @@ public final class RespClient implements AutoCloseable {
     private final InputStream in;
     private final OutputStream out;
 
-    /** Talks over {@code socket}, and closes it at the end. */
+    /** Takes ownership of {@code socket}. */
     public RespClient(Socket socket) throws IOException {
         this.socket = socket;
         socket.setTcpNoDelay(true);
@@ -27,7 +27,7 @@ public final class RespClient implements AutoCloseable {
         out = socket.getOutputStream();
     }
 
-    /** Sends words of one byte a char; the reply, one char a byte. */
+    /** Sends a request and returns its raw reply, both as Latin-1 text. */
     public String call(String... words) {
         byte[][] bytes = new byte[words.length][];
         for (int i = 0; i < words.length; i++) {
@@ -36,13 +36,13 @@ public final class RespClient implements AutoCloseable {
         return new String(call(bytes), StandardCharsets.ISO_8859_1);
     }
 
-    /** Sends a request; the bytes of its reply. */
+    /** Sends a request and returns its raw reply. */
     public byte[] call(byte[]... words) {
         send(words);
         return read();
     }
 
-    /** Sends a request and does not wait. */
+    /** Sends a request without waiting for the reply. */
     public void send(byte[]... words) {
         try {
             ByteArrayOutputStream request = new ByteArrayOutputStream();
@@ -59,7 +59,7 @@ public final class RespClient implements AutoCloseable {
         }
     }
 
-    /** Waits for the next reply; its bytes. */
+    /** Waits for the next reply. */
     public byte[] read() {
         ByteArrayOutputStream reply = new ByteArrayOutputStream();
         try {
@@ -70,14 +70,12 @@ public final class RespClient implements AutoCloseable {
         return reply.toByteArray();
     }
 
-    /**
-     * Becomes a replica: asks for a full synchronisation and passes over its snapshot. From then on the stream is read.
-     */
+    /** Requests a full synchronisation and skips the snapshot. Later reads return the replication stream. */
     public void becomeReplica() {
         send("PSYNC".getBytes(StandardCharsets.ISO_8859_1), new byte[] {'?'}, new byte[] {'-', '1'});
         try {
             String line = "";
-            while (!line.startsWith("$")) { // +FULLRESYNC, and empty lines while the snapshot is made
+            while (!line.startsWith("$")) { // skips +FULLRESYNC and keep-alive newlines
                 line = readLine(new ByteArrayOutputStream());
             }
             in.skipNBytes(Long.parseLong(line.substring(1)));

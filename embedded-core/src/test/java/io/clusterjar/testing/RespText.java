@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Replies and requests as text for people: in tables of tests and in their failures. */
+/** Converts requests and replies to and from readable text, for test tables and failure messages. */
 public final class RespText {
     private final String reply;
     private int at;
@@ -15,7 +15,7 @@ public final class RespText {
         this.reply = reply;
     }
 
-    /** The bytes of a reply on one line, line ends and unprintable bytes escaped. */
+    /** Formats a reply on one line, escaping line ends and unprintable bytes. */
     public static String show(byte[] reply) {
         StringBuilder text = new StringBuilder(reply.length + 16);
         for (byte b : reply) {
@@ -37,14 +37,12 @@ public final class RespText {
         return text.toString();
     }
 
-    /** As {@link #show} but with the parts of every array, set and map in one order, whatever theirs was. */
+    /** Formats a reply like {@link #show}, with the elements of every aggregate sorted. */
     public static String showSorted(byte[] reply) {
         return show(new RespText(latin(reply)).sorted().getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /**
-     * The words of an array of bulk strings, as requests, streams and published messages are. Other parts are left out.
-     */
+    /** Returns the bulk strings of an array and ignores its other elements. */
     public static byte[][] wordsOf(byte[] array) {
         String text = latin(array);
         List<byte[]> words = new ArrayList<>();
@@ -88,7 +86,7 @@ public final class RespText {
         }
     }
 
-    /** The words of a line as {@code redis-cli} reads it: quotes, and {@code \n \r \t \xHH} between double quotes. */
+    /** Splits a line like {@code redis-cli}, with quotes and, within double quotes, {@code \n \r \t \xHH}. */
     public static byte[][] words(String line) {
         List<byte[]> words = new ArrayList<>();
         int at = 0;
@@ -129,7 +127,7 @@ public final class RespText {
         }
     }
 
-    /** Words as a line that {@link #words} reads back. */
+    /** Joins arguments into a line that {@link #words} can parse. */
     public static String line(byte[]... words) {
         List<String> shown = new ArrayList<>();
         for (byte[] word : words) {

@@ -6,19 +6,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
-/** Waits for what a sentinel, ours or a real one, knows of the master {@code mymaster}. */
+/** Waits for the state that an embedded or real Sentinel reports for {@code mymaster}. */
 public final class SentinelViews {
     private static final long TIMEOUT_MS = 60_000;
     private static final long PAUSE_MS = 10;
 
     private SentinelViews() {}
 
-    /** Lets it go on when its process stood still for a while, as on a busy machine; else it does nothing for 30 s. */
+    /** Disables TILT mode, which would suspend the Sentinel for 30 s after a stall on a busy machine. */
     public static void neverTilt(RespClient sentinel) {
         assertThat(sentinel.call("SENTINEL", "DEBUG", "tilt-trigger", "100000")).isEqualTo("+OK\r\n");
     }
 
-    /** Waits until it is in touch with the master, and knows of so many replicas and other sentinels. */
+    /** Waits until the master is healthy and the given numbers of replicas and other Sentinels are known. */
     public static void awaitGroup(RespClient sentinel, int replicas, int others) {
         await(
                 sentinel,
@@ -27,7 +27,7 @@ public final class SentinelViews {
                         && state.contains(field("num-other-sentinels", Integer.toString(others))));
     }
 
-    /** Waits until it names another master than the one on {@code port}; the port of that. */
+    /** Waits until the master is no longer on {@code port}, and returns its new port. */
     public static int awaitOtherMaster(RespClient sentinel, int port) {
         String state = await(sentinel, now -> !now.contains(field("port", Integer.toString(port))));
         return Integer.parseInt(state.replaceAll("(?s).*?\\r\\nport\\r\\n\\$\\d+\\r\\n(\\d+).*", "$1"));

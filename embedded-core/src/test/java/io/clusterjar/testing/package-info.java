@@ -1,6 +1,4 @@
-/**
- * What tests of several rooms share: a real Redis to compare with, and a client that shows its replies byte by byte.
- */
+/** Shared test fixtures: real servers to compare with, and a client that exposes raw replies. */
 @NullMarked
 package io.clusterjar.testing;
 

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pieces of bytes in as many maps as they need. */
 class ChronicleBlobsTest {
     @TempDir
     Path directory;
@@ -139,9 +138,9 @@ class ChronicleBlobsTest {
         }
         removeSome(blobs, 3);
         for (int i = 0; i < 1000; i++) {
-            put(blobs, 1000); // some just where another was
+            put(blobs, 1000); // some reuse freed space
         }
-        opener.close(); // as it is when its node is killed
+        opener.close(); // as if the node were killed
 
         BlobStore again = opener.open(false);
         assertAllThere(again);
@@ -191,7 +190,7 @@ class ChronicleBlobsTest {
         usableBytes[0] = 65L << 20;
         put(blobs, 1000);
 
-        usableBytes[0] = 63L << 20; // somebody else has filled it, some time after the last look
+        usableBytes[0] = 63L << 20; // another process has filled the disk since the last check
         nowNs[0] += 20_000_000;
         assertThat(blobs.put(new byte[1000], 0, 1000)).isEqualTo(BlobStore.NONE);
         blobs.letGo();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes whose values are mostly in maps, through all that becomes of nodes. */
+/** Covers restarts, crashes and resets of nodes whose values are mostly in Chronicle Map. */
 @Tag("slow")
 class ChronicleStorageTest {
     private static final int ENTRIES = 1500;
@@ -70,7 +70,7 @@ class ChronicleStorageTest {
         }
     }
 
-    /** An application that closes its node when the JVM ends, whatever ends that. */
+    /** An application that closes its node in a shutdown hook. */
     static final class Application {
         public static void main(String[] args) {
             EmbeddedRedis redis = Diary.node(Path.of(args[0])).start();
@@ -160,7 +160,7 @@ class ChronicleStorageTest {
         try (EmbeddedRedis redis = builder.start()) {
             ClusterNode node = redis.initialMaster();
             node.execute("SAVE");
-            Files.delete(directory.resolve("node-1/dump.rdb")); // it was moved to where backups are
+            Files.delete(directory.resolve("node-1/dump.rdb")); // as if moved to a backup
             node.crash();
             node.restart();
             assertThat(node.execute("GET", "k")).isEqualTo("closed");
@@ -221,7 +221,7 @@ class ChronicleStorageTest {
                 new RandomAccessFile(file("values/values-0.map").toFile(), "rw")) {
             values.write(new byte[64]);
         }
-        try (EmbeddedRedis redis = start()) { // at once: the library would wait for a minute
+        try (EmbeddedRedis redis = start()) { // must not block: Chronicle Map would wait for a minute
             assertWhole(redis);
         }
     }
@@ -247,7 +247,7 @@ class ChronicleStorageTest {
         }
     }
 
-    /** A life of the replica in {@code directory}, in which it gets one more from its master. */
+    /** Starts the replica, replicates one more write from the master, and stops the replica. */
     private static void follow(EmbeddedRedis master, EmbeddedRedisBuilder replica) {
         try (EmbeddedRedis redis = replica.start()) {
             redis.node(0)
@@ -271,7 +271,7 @@ class ChronicleStorageTest {
     @Test
     void shouldKnowHowFarItIsWhenItsLogWasUsedWithoutItMeanwhile() {
         try (EmbeddedRedis master = EmbeddedRedis.builder()
-                .config("repl-ping-replica-period", "3600") // a ping moves the offset
+                .config("repl-ping-replica-period", "3600") // a ping would advance the offset
                 .start()) {
             follow(master, Diary.node(directory));
             follow(master, EmbeddedRedis.builder().directory(directory).config("appendonly", "yes"));

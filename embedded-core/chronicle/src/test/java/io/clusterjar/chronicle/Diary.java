@@ -11,14 +11,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one numbered entry after the other, each by several commands of which none may be missing, done twice, or half
- * done; as a program, it says what it does, and prints the number of each that was acknowledged.
+ * A workload of numbered transactions, in which a lost, duplicated or partial transaction is detectable. As a program,
+ * it prints its phases and the number of each acknowledged transaction.
  *
- * <p>Half of the texts are in maps, some in several pieces. Texts are replaced, or removed before there is another of
- * their name; some expire, in the year 2096.
+ * <p>Half of the strings are off-heap, some in several chunks. Strings are overwritten or deleted, and some expire in
+ * 2096.
  */
 final class Diary {
-    /** What the program says before it opens what is there, and before it makes a checkpoint. */
+    /** Printed before the program opens the store and before a checkpoint, respectively. */
     static final String OPENS = "opens";
 
     static final String CHECKPOINT = "checkpoint";
@@ -26,13 +26,13 @@ final class Diary {
     private static final int KEYS = 200;
     private static final int LISTS = 5;
     private static final int FIELDS = 40;
-    /** Each of so many entries is in the same set. */
+    /** The number of consecutive entries that share a set. */
     private static final int PAGE = 250;
-    /** How many of them stay there: more than a list takes, so that it is a table, from which some were removed. */
+    /** Members kept per set: above the listpack limit, so that the set is a hash table with deletions. */
     private static final int MEMBERS = 150;
 
     private static final long FAR_MS = 4_000_000_000_000L;
-    /** More than a quarter of the log, and more than 1 MB, so that a checkpoint is due. */
+    /** Over a quarter of the AOF and over 1 MB, which makes a checkpoint due. */
     private static final int ENTRIES_PER_CHECKPOINT = 160;
 
     private Diary() {}
@@ -47,7 +47,7 @@ final class Diary {
                 .config("auto-aof-rewrite-min-size", "4mb");
     }
 
-    /** Goes on with the diary in {@code args[0]}, if the digest of that is {@code args[1]}, until it is killed. */
+    /** Continues the workload in directory {@code args[0]} until killed, if its digest equals {@code args[1]}. */
     public static void main(String[] args) {
         System.out.println(OPENS);
         try (EmbeddedRedis redis = node(Path.of(args[0])).start();
@@ -68,12 +68,11 @@ final class Diary {
         }
     }
 
-    /** Of all that is there. */
     static String digest(LocalClient client) {
         return String.valueOf(client.execute("DEBUG", "DIGEST"));
     }
 
-    /** The number of the last entry. */
+    /** Returns the number of the last entry. */
     static long last(LocalClient client) {
         String last = client.get("last");
         return last == null ? 0 : Long.parseLong(last);
@@ -109,7 +108,7 @@ final class Diary {
         client.execute("EXEC");
     }
 
-    /** What is wrong with all that is there if the last entry is {@code last}, or null. */
+    /** Returns the first inconsistency in the data after {@code last} entries, or null. */
     static @Nullable String mistake(LocalClient client, long last) {
         for (long number = Math.max(1, last - KEYS + 1); number <= last; number++) {
             String key = "key" + number % KEYS;

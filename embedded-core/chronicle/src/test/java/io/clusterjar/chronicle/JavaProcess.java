@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Another JVM with the same class path, and with no flags but those that it is given. */
+/** Starts a child JVM with the same class path, without inheriting this JVM's flags. */
 final class JavaProcess {
     private JavaProcess() {}
 
@@ -21,12 +21,12 @@ final class JavaProcess {
         return new ProcessBuilder(command);
     }
 
-    /** What Chronicle Map needs. */
+    /** Returns the flags that Chronicle Map requires. */
     static List<String> flags() {
         return List.of(JvmFlags.line(JavaProcess.class.getModule(), false).split(" "));
     }
 
-    /** Runs it to its end: what it printed, on either stream. */
+    /** Runs the process to completion and returns its stdout and stderr. */
     static String run(ProcessBuilder builder) throws IOException, InterruptedException {
         Process process = builder.redirectErrorStream(true).start();
         process.getOutputStream().close();

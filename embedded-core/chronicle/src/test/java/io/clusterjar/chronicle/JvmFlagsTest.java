@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the library does to the JVM and the machine around it. */
+/** Covers Chronicle Map's JVM requirements and side effects. */
 class JvmFlagsTest {
     @TempDir
     Path directory;
@@ -73,7 +73,7 @@ class JvmFlagsTest {
                 proxy.accept().close();
                 calls.incrementAndGet();
             } catch (IOException e) {
-                // it is closed
+                // the socket was closed
             }
         }
     }

@@ -18,19 +18,19 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A JVM that is killed at any moment, as by {@code kill -9}, has every write that it has acknowledged when it comes
- * again, and no half of one. {@code -Dclusterjar.test.kills=1000} does it a thousand times.
+ * Kills a JVM at random moments, and checks that a restart finds every acknowledged write and no partial one.
+ * {@code -Dclusterjar.test.kills=1000} sets the number of rounds.
  */
 @Timeout(value = 5, unit = TimeUnit.HOURS)
 @Tag("once")
 @Tag("slow")
 class KilledTest {
     private static final int ROUNDS = Integer.getInteger("clusterjar.test.kills", 20);
-    /** So many entries, and a new diary is begun: the thousandth round takes no longer than the first. */
+    /** The workload starts again above this size, so that later rounds are no slower. */
     private static final int MAX_ENTRIES = 5000;
-    /** How long a process goes on with what it does, at most: about as long as that takes. */
+    /** The maximum delay before the kill in each phase: about the duration of that phase. */
     private static final Map<String, Integer> PAUSES_MS = Map.of(Diary.OPENS, 500, Diary.CHECKPOINT, 30);
-    /** After so many it is worth while to have processes that start quickly. */
+    /** The round from which a class data sharing archive pays off. */
     private static final int FEW = 2;
 
     @TempDir
@@ -42,10 +42,7 @@ class KilledTest {
     private final SplittableRandom random = new SplittableRandom();
     private List<String> flags = JavaProcess.flags();
 
-    /**
-     * Lets a process open what is there and write, and kills it in the midst of that; the last entry that it said was
-     * written.
-     */
+    /** Starts the workload, kills it at a random moment, and returns the last acknowledged entry. */
     private long writeUntilKilled(int round, long before, String digest) throws IOException, InterruptedException {
         String moment =
                 switch (random.nextInt(4)) {
@@ -64,8 +61,8 @@ class KilledTest {
             }
             boolean ended = line == null || endsWithin(process, moment);
             assertThat(ended).as("round %d: it ended by itself", round).isFalse();
-            process.toHandle().destroyForcibly(); // the process itself would close what it said
-            for (; line != null; line = lines.readLine()) { // what it had said when it died
+            process.toHandle().destroyForcibly(); // Process.destroyForcibly would close the output stream
+            for (; line != null; line = lines.readLine()) { // output written before the kill
                 told = entry(line, told);
             }
         }
@@ -73,7 +70,7 @@ class KilledTest {
         return told;
     }
 
-    /** Lets the process go on with what it does at that moment; whether it ends meanwhile. */
+    /** Lets the process run for part of the phase. Returns true if it exits meanwhile. */
     private boolean endsWithin(Process process, String moment) throws InterruptedException {
         boolean ended = false;
         Path checkpoint = directory.resolve("node-1/temp-checkpoint");
@@ -111,7 +108,7 @@ class KilledTest {
                 }
                 digest = Diary.digest(client);
                 if (round % 2 == 0) {
-                    redis.initialMaster().crash(); // and another way to end
+                    redis.initialMaster().crash(); // also covers an in-process crash
                 }
             }
         }

@@ -6,7 +6,7 @@ import io.clusterjar.LocalClient;
 import io.clusterjar.StartFailedException;
 import java.nio.file.Path;
 
-/** Writes a value that goes to the map, and prints its length as it is read from there, or why nothing starts. */
+/** A program that offloads a value, reads it back and prints its length, or prints why start-up failed. */
 final class OneKey {
     private OneKey() {}
 

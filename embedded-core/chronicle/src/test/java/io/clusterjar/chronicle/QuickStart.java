@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
-/**
- * Flags with which a JVM opens a store for less work, for whoever starts many: they bring an archive of all classes that
- * are used. Making it costs as much as to start three without.
- */
+/** Builds a class data sharing archive, for tests that start many JVMs. Building it costs about three normal starts. */
 final class QuickStart {
     private QuickStart() {}
 
-    /** Runs {@code main}, which has to end by itself, and keeps the classes that it uses in {@code directory}. */
+    /**
+     * Runs {@code main}, which must exit by itself, archives its classes in {@code directory}, and returns the JVM
+     * flags that use the archive.
+     */
     static List<String> flags(Path directory, Class<?> main, String... args) throws IOException, InterruptedException {
         List<String> flags = new ArrayList<>(JavaProcess.flags());
         flags.addAll(List.of("-cp", String.join(File.pathSeparator, jars(directory))));
@@ -25,11 +25,11 @@ final class QuickStart {
         flags.add("-XX:ArchiveClassesAtExit=" + archive);
         JavaProcess.run(JavaProcess.of(flags, main, args));
         flags.set(flags.size() - 1, "-XX:SharedArchiveFile=" + archive);
-        flags.add("-Xlog:disable"); // it would say, among what the program prints, that it opens modules
+        flags.add("-Xlog:disable"); // keeps a warning about opened modules out of the output
         return flags;
     }
 
-    /** The class path without directories, which an archive cannot have. */
+    /** Returns the class path with directories packed into jars, as an archive requires. */
     private static List<String> jars(Path directory) {
         String classPath = System.getProperty("java.class.path");
         List<String> places = new ArrayList<>(List.of(classPath.split(File.pathSeparator)));

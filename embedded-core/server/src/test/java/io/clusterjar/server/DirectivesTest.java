@@ -62,7 +62,7 @@ class DirectivesTest {
         assertThat(config.unheeded()).containsKey("unixsocket").doesNotContainKey("port");
     }
 
-    /** As by {@code glob(3)}: what matches nothing is passed by, and hidden files are not meant. */
+    /** As with {@code glob(3)}, a pattern may match nothing, and wildcards skip hidden files. */
     @ParameterizedTest
     @CsvSource({
         "nowhere/*.conf, ''",
@@ -212,7 +212,7 @@ class DirectivesTest {
         assertThat(config.password()).isEqualTo("geheimnistr\u00e4ger");
     }
 
-    /** Keys and passwords are bytes, which Redis writes down as they are, or as {@code \xHH}. */
+    /** Keys and passwords are bytes, which Redis writes verbatim or as {@code \xHH}. */
     @Test
     void shouldTakeTheBytesOfUsersAndPasswordsAsTheyAre() throws IOException {
         Files.writeString(
@@ -283,7 +283,7 @@ class DirectivesTest {
         assertThat(config.text(ConfigKey.REQUIREPASS)).isEqualTo("p=w");
     }
 
-    /** The first word behind an option is its value, whatever it looks like; {@code --save} may do without. */
+    /** The argument after an option is always its value, except after {@code --save}. */
     @ParameterizedTest
     @CsvSource({
         "--requirepass --secret --port 7001, --secret",

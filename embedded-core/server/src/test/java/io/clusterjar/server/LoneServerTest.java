@@ -17,7 +17,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** Servers that share their process with others. */
+/** Covers servers that run inside the test's JVM. */
 class LoneServerTest {
     @TempDir
     private Path directory;
@@ -85,7 +85,7 @@ class LoneServerTest {
         start(port).close();
     }
 
-    /** Or the next Ctrl-C would seem to insist, and end it with nothing saved. */
+    /** Otherwise the next Ctrl-C would count as a repeated signal and exit without saving. */
     @Test
     void shouldNotSeemToEndWhenItCouldNotSave() throws IOException {
         int port = ServerProcess.freePorts(1).get(0);

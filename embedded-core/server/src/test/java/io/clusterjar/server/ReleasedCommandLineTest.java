@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
-/** The released command line of the server jar keeps working. */
+/** Checks that the released command line of the server jar keeps working. */
 class ReleasedCommandLineTest {
     private static final String READY = "Ready to accept connections";
 

@@ -55,7 +55,8 @@ class SentinelProcessTest {
                         .get(0)
                         .get("master-link-status")
                         .equals("ok"));
-                jedis.sentinelSet("cart", Map.of("down-after-milliseconds", "300")); // before, a pause would count
+                // not earlier, or a stall could trigger a failover
+                jedis.sentinelSet("cart", Map.of("down-after-milliseconds", "300"));
                 master.crash();
                 sentinel.awaitLine("# +switch-master cart 127.0.0.1 " + master.port() + " 127.0.0.1 " + replica.port());
 

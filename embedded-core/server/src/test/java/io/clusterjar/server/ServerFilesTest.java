@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
-/** How a server and a sentinel read and rewrite their configuration and ACL files. */
+/** Covers how a server and a Sentinel read and rewrite their configuration and ACL files. */
 class ServerFilesTest {
     @TempDir
     private Path directory;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.Jedis;
 
-/** The server in a JVM of its own, as users start it, and what it prints. */
+/** Runs the server in a child JVM and captures its output. */
 final class ServerProcess implements AutoCloseable {
     final Process process;
     final List<String> printed = new ArrayList<>();
@@ -25,7 +25,7 @@ final class ServerProcess implements AutoCloseable {
         out = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     }
 
-    /** Starts it in a directory; its errors come with what it prints. */
+    /** Starts the server in {@code directory}, with stderr merged into stdout. */
     static ServerProcess start(Path directory, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -50,7 +50,7 @@ final class ServerProcess implements AutoCloseable {
         return String.join(File.pathSeparator, places);
     }
 
-    /** Reads what it prints until a line has that text; fails when it ends before. */
+    /** Reads output until a line contains {@code text}. Fails if the process exits first. */
     ServerProcess awaitLine(String text) {
         try {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
@@ -65,7 +65,7 @@ final class ServerProcess implements AutoCloseable {
         throw new AssertionError("it has ended without \"" + text + "\": " + String.join("\n", printed));
     }
 
-    /** Waits until it has ended, and reads the rest of what it printed; its status. */
+    /** Reads the remaining output and returns the exit status. */
     int awaitEnd() throws IOException, InterruptedException {
         for (String line = out.readLine(); line != null; line = out.readLine()) {
             printed.add(line);
@@ -80,7 +80,7 @@ final class ServerProcess implements AutoCloseable {
         return new Jedis("127.0.0.1", port, 60_000);
     }
 
-    /** Ports that were free a moment ago, whose bus ports are ports as well. */
+    /** Returns ports that were free a moment ago, as were their cluster bus ports. */
     static List<Integer> freePorts(int count) throws IOException {
         List<Integer> free = new ArrayList<>();
         for (int port = 21_000 + (int) (ProcessHandle.current().pid() % 1000) * 10; free.size() < count; port++) {

@@ -134,7 +134,9 @@ class ServerProcessTest {
         }
     }
 
-    /** As sentinels have it done after each fail-over: a promoted node that starts again must not follow the old master. */
+    /**
+     * Sentinel runs CONFIG REWRITE after a failover, so that a restarted master does not replicate from the old one.
+     */
     @Test
     void shouldWriteDownWhomItFollows() throws Exception {
         int port = port();
@@ -237,7 +239,7 @@ class ServerProcessTest {
                     Files.readString(directory.resolve("daemon.pid")).strip());
             ProcessHandle daemon = ProcessHandle.of(pid).orElseThrow();
             try (Jedis jedis = ServerProcess.client(port)) {
-                assertThat(jedis.ping()).isEqualTo("PONG"); // at once: the first process has waited for it
+                assertThat(jedis.ping()).isEqualTo("PONG"); // immediately, because the parent waited for the daemon
             } finally {
                 daemon.destroy();
             }
@@ -253,7 +255,7 @@ class ServerProcessTest {
         try (ServerProcess first = ServerProcess.start(
                 directory, "--port", "" + port, "--daemonize", "yes", "--pidfile", "daemon.pid", "-")) {
             try (OutputStream typed = first.process.getOutputStream()) {
-                typed.write("requirepass secret\nport 1".getBytes(StandardCharsets.UTF_8)); // options count more
+                typed.write("requirepass secret\nport 1".getBytes(StandardCharsets.UTF_8)); // options take precedence
             }
             assertThat(first.awaitEnd()).as(String.join("\n", first.printed)).isZero();
             long pid = Long.parseLong(

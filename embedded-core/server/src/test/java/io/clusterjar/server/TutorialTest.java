@@ -36,7 +36,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** Clusters of daemons, as Redis' own instructions make them, with this server in place of {@code redis-server}. */
+/** Follows the Redis Cluster setup instructions with this server in place of {@code redis-server}. */
 @Tag("once")
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX signals")
@@ -67,10 +67,10 @@ class TutorialTest {
     @AfterEach
     void end() {
         daemons.values().forEach(ProcessHandle::destroyForcibly);
-        daemons.values().forEach(daemon -> daemon.onExit().join()); // until then it may have its ports
+        daemons.values().forEach(daemon -> daemon.onExit().join()); // a daemon holds its ports until it exits
     }
 
-    /** Starts what goes on in the background; all serve when this returns. */
+    /** Waits until each parent process has exited and its daemon is serving. */
     private void start(Map<Integer, ServerProcess> firsts) throws IOException, InterruptedException {
         for (Map.Entry<Integer, ServerProcess> each : firsts.entrySet()) {
             try (ServerProcess first = each.getValue()) {
@@ -175,7 +175,10 @@ class TutorialTest {
                         && ask(port, "INFO", "replication").matches("(?s).*(state=online|master_link_status:up).*"));
     }
 
-    /** As the tutorial's {@code consistency-test}: counts in Redis and here, all the while, and compares. */
+    /**
+     * Increments counters continuously and compares them with local counts, like the tutorial's
+     * {@code consistency-test}.
+     */
     private static final class Checker implements AutoCloseable {
         private static final int COUNTERS = 20;
 
@@ -191,7 +194,7 @@ class TutorialTest {
                     .maxAttempts(100)
                     .maxTotalRetriesDuration(Duration.ofSeconds(40))
                     .clientConfig(DefaultJedisClientConfig.builder()
-                            .timeoutMillis(30_000) // who asks again counts twice; a dead process refuses at once
+                            .timeoutMillis(30_000) // a retry increments twice; a dead process refuses immediately
                             .build())
                     .build();
             thread.start();
@@ -212,7 +215,7 @@ class TutorialTest {
             }
         }
 
-        /** Nobody writes meanwhile. */
+        /** Runs {@code action} while writes are paused. */
         synchronized void during(Runnable what) {
             what.run();
         }
@@ -235,8 +238,8 @@ class TutorialTest {
     }
 
     /**
-     * <a href="https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/">Scale with Redis Cluster</a>: six
-     * directories and six processes, a crash, a restart, a manual failover, two more nodes, and back to six.
+     * Follows <a href="https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/">Scale with Redis
+     * Cluster</a>: six processes, a crash, a restart, a manual failover, and adding and removing two nodes.
      */
     @Test
     void shouldDoAsTheTutorialSays() throws Exception {
@@ -276,14 +279,14 @@ class TutorialTest {
         assertThat(cluster("check", ports.get(1))).contains("[OK] All nodes agree", "[OK] All 16384 slots covered.");
     }
 
-    /** Whether the one replica of a master has said that it has all that the master has sent. */
+    /** Returns true if the master's only replica has acknowledged the current offset. */
     private static boolean hasReplicated(int master) {
         String info = ask(master, "INFO", "replication");
         Matcher offset = OFFSET.matcher(info);
         return offset.find() && info.contains(",offset=" + offset.group(1) + ",");
     }
 
-    /** Nodes give up a fail-over by hand that takes them 5 s, and want to be asked again. */
+    /** Retries the manual failover, which times out after 5 s. */
     private static void failOverTo(int port) {
         long[] nextNs = {System.nanoTime()};
         await("the fail-over by hand", () -> {
@@ -332,7 +335,7 @@ class TutorialTest {
         await("all know whose the slots are", () -> agree(port));
     }
 
-    /** The tool ends with an error where they do not. */
+    /** Returns true if all nodes agree on the slots, according to the exit status of {@code redis-cli}. */
     private static boolean agree(int port) {
         try {
             return new ProcessBuilder("redis-cli", "--cluster", "check", at(port))
@@ -346,7 +349,7 @@ class TutorialTest {
         }
     }
 
-    /** {@code utils/create-cluster}: what its start, create, stop and clean ask of a server. */
+    /** Covers the start, create, stop and clean steps of {@code utils/create-cluster}. */
     @Test
     void shouldBeStartedStoppedAndCleanedByCreateCluster() throws Exception {
         requireTool();
@@ -371,7 +374,7 @@ class TutorialTest {
 
         try (Stream<Path> left = Files.list(directory)) {
             assertThat(left.map(file -> file.getFileName().toString().replaceAll("\\d+", "*"))
-                            .filter(name -> !name.startsWith("."))) // empty ones, by which a node locks its nodes.conf
+                            .filter(name -> !name.startsWith("."))) // empty lock files for nodes.conf
                     .containsOnly("*.log", "appendonlydir-*", "nodes-*.conf");
         }
     }

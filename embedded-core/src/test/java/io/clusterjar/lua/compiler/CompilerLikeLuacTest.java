@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The compiler gives the instructions, constants, lines and names that the reference compiler gives, and its errors. */
+/** Compares instructions, constants, line numbers, names and errors with those of {@code luac}. */
 class CompilerLikeLuacTest {
     @TempDir
     Path directory;
@@ -62,7 +62,7 @@ class CompilerLikeLuacTest {
                 "local x = a == b local y = not (a ~= b) local z = (a == b) == (c == d)",
                 "x = (a and b) and (c or d) x = (a or b) and not c x = not not a",
                 "local a = {f = function(x) return x end, [1] = {2, {3}}}",
-                // what is wrong
+                // syntax errors
                 "x =",
                 "x = = 1",
                 "if a then",
@@ -156,7 +156,7 @@ class CompilerLikeLuacTest {
     }
 
     private static Object ours(byte[] source) {
-        int withinMain = 1; // luac is itself a C function that was called
+        int withinMain = 1; // luac itself runs inside one C call
         try {
             return Parser.compile(LuaString.of("@user_script"), LuaString.of(source), withinMain);
         } catch (LuaError error) {

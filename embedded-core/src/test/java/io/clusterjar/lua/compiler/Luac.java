@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The reference compiler, where it is installed ({@code luac5.1}), and what it makes of a source. */
+/** Runs the reference compiler, {@code luac5.1}, and parses its bytecode. */
 final class Luac {
     private static final int HEADER_BYTES = 12;
 
@@ -22,7 +22,7 @@ final class Luac {
         in = ByteBuffer.wrap(dump).order(ByteOrder.LITTLE_ENDIAN).position(HEADER_BYTES);
     }
 
-    /** Compiles a source, or says what is wrong with it. */
+    /** Returns the compiled {@link Prototype}, or the error message. */
     static Object compile(Path luac, Path directory, byte[] source) throws IOException, InterruptedException {
         Path file = Files.write(directory.resolve("user_script"), source);
         Path dump = directory.resolve("dump");

@@ -6,7 +6,10 @@ import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
-/** A call without a machine, as {@code pcall} makes it: the function has no name there, and nobody's line called it. */
+/**
+ * A library call without a VM, with a cumulative memory budget. As under {@code pcall}, the function has no name or
+ * source position.
+ */
 final class DirectCall extends LuaCall {
     private final @Nullable Object[] arguments;
     private final long budgetBytes;
@@ -19,7 +22,7 @@ final class DirectCall extends LuaCall {
         this.budgetBytes = budgetBytes;
     }
 
-    /** Calls a function; what it returns. */
+    /** Calls a function and returns its results. */
     static @Nullable Object[] call(Object function, @Nullable Object... arguments) {
         return new DirectCall(Long.MAX_VALUE, arguments).run(function);
     }

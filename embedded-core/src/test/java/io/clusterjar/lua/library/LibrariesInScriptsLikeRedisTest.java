@@ -12,13 +12,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Whole scripts see of the libraries what they see in a real Redis: where in them something went wrong, and where the
- * stack of C ends.
- */
+/** Compares library error positions and C stack limits in complete scripts with redis-server. */
 @BesideRedis
 class LibrariesInScriptsLikeRedisTest {
-    /** {@code try} gives how many values a function returns, or its error. */
+    /** {@code try} returns the number of a function's results, or its error. */
     private static final String BEGIN = """
             local function after(ok, first, ...)
                 if ok then return (select('#', ...) + 1) .. ' values' end

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random calls of the libraries give what a real Redis gives, bit for bit and word for word. */
+/** Compares the exact results and error messages of random library calls with redis-server. */
 @BesideRedis
 @Tag("once")
 class LibrariesLikeRedisTest {
@@ -94,7 +94,6 @@ class LibrariesLikeRedisTest {
         return results;
     }
 
-    // ---- cases
 
     private static LibraryCalls bit(RandomValues values) {
         LibraryCalls calls = new LibraryCalls("bit");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the libraries do where no real server is at hand, and what they take from a machine at most. */
+/** Covers library behaviour and resource limits without a redis-server. */
 class LibrariesTest {
     private static final int DEEP = 7_000;
 

@@ -7,9 +7,12 @@ import io.clusterjar.lua.value.LuaString;
 import io.clusterjar.lua.value.LuaTable;
 import org.jspecify.annotations.Nullable;
 
-/** A call without a machine around it, as {@code pcall} makes it: the function has no name and no place. */
+/**
+ * A library call without a VM that supports callbacks. As under {@code pcall}, the function has no name or source
+ * position.
+ */
 final class LibraryCall extends LuaCall {
-    /** What a call may allocate or count, if nothing else is said. */
+    /** The default limit on bytes and steps. */
     private static final long PLENTY = 1L << 30;
 
     private final @Nullable Object[] arguments;
@@ -21,7 +24,7 @@ final class LibraryCall extends LuaCall {
         this.arguments = arguments;
     }
 
-    /** What {@code function} returns for these arguments. */
+    /** Calls a function and returns its results. */
     static @Nullable Object[] results(@Nullable Object function, @Nullable Object... arguments) {
         return new LibraryCall().invoke(function, arguments);
     }

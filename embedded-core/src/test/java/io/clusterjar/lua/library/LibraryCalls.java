@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some calls of one library, which for {@code cjson} is a new instance. They can be made here, and written as Lua for a
- * real server; what comes out is a text that says every bit.
+ * A sequence of calls to one library (a new instance for {@code cjson}). The calls run locally and are recorded as Lua
+ * source for redis-server. Results are formatted without loss of precision.
  */
 final class LibraryCalls {
-    /** For values that a server gets as well: any function does. */
+    /** A function argument. Any function is equivalent on the server. */
     static final LuaFunction FUNCTION = new LuaFunction() {};
 
     /**
-     * What the server does with calls: each argument is the source of one of these, and gives what came out of it.
-     * {@code T} makes a table in order, and {@code D} a number of its bytes.
+     * Runs each argument as the source of a call sequence and returns the results. {@code T} builds a table in
+     * insertion order, and {@code D} builds a number from its bytes.
      */
     static final String SCRIPT = """
             local show
@@ -70,7 +70,6 @@ final class LibraryCalls {
     private final StringBuilder source = new StringBuilder();
     private final StringBuilder shown = new StringBuilder();
 
-    /** Calls of a library. */
     LibraryCalls(String library) {
         functions = open(library);
         source.append("local l = ").append(library).append(library.equals("cjson") ? ".new()" : "");
@@ -87,7 +86,7 @@ final class LibraryCalls {
         };
     }
 
-    /** Calls a function, with errors caught; its results, or null. */
+    /** Calls a function and returns its results, or null if it raised an error. */
     @Nullable
     Object @Nullable [] call(String name, @Nullable Object... values) {
         @Nullable Object[] arguments = Stream.of(values).map(LibraryCalls::copy).toArray();
@@ -104,7 +103,7 @@ final class LibraryCalls {
                 parts.add(show(result));
             }
             while (!parts.isEmpty() && parts.get(parts.size() - 1).equals("nil")) {
-                parts.remove(parts.size() - 1); // table.maxn does not see them
+                parts.remove(parts.size() - 1); // table.maxn ignores trailing nils
             }
             shown.append(String.join(" ", parts)).append(';');
             return results;
@@ -114,7 +113,7 @@ final class LibraryCalls {
         }
     }
 
-    /** A table whose values were put in the order in which the server will put them: that decides which comes first. */
+    /** Copies a table in the server's insertion order, which determines the iteration order. */
     private static @Nullable Object copy(@Nullable Object value) {
         if (!(value instanceof LuaTable table)) {
             return value;
@@ -126,12 +125,12 @@ final class LibraryCalls {
         return copy;
     }
 
-    /** The calls as Lua, one char a byte. */
+    /** Returns the calls as Lua source, in Latin-1. */
     String source() {
         return source.toString();
     }
 
-    /** What came out, one char a byte. */
+    /** Returns the formatted results, in Latin-1. */
     String shown() {
         return shown.toString();
     }
@@ -149,7 +148,7 @@ final class LibraryCalls {
                 byChance |= key instanceof LuaTable;
             }
             if (byChance) {
-                Collections.sort(parts); // tables lie where chance has it
+                Collections.sort(parts); // the order of table keys depends on their addresses
             }
             return "{" + String.join(" ", parts) + "}";
         }
@@ -200,7 +199,7 @@ final class LibraryCalls {
         source.append('"').append(printable(Bytes.text(text))).append('"');
     }
 
-    /** A text of one char a byte as it stands between quotes of Lua. */
+    /** Escapes Latin-1 text for a Lua string literal. */
     static String printable(String text) {
         StringBuilder printable = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {

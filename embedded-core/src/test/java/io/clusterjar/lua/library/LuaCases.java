@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of library functions that are made here and by the real Lua, all at once. */
+/** A batch of library calls that run both locally and in the reference Lua. */
 final class LuaCases {
-    /** A value with the text that makes the same one in Lua. */
+    /** A value and the Lua source that produces it. */
     record Written(String source, @Nullable Object value) {}
 
     private static final int SHOWN = 20;
@@ -21,7 +21,7 @@ final class LuaCases {
     private final List<String> lines = new ArrayList<>();
     private final List<String> answers = new ArrayList<>();
 
-    /** Calls {@code function}, which is {@code name} in Lua. */
+    /** Calls {@code function} and records the equivalent call of {@code name} in Lua. */
     void add(String name, @Nullable Object function, @Nullable Object... arguments) {
         StringBuilder line = new StringBuilder("r(").append(name);
         @Nullable Object[] values = new Object[arguments.length];
@@ -37,7 +37,7 @@ final class LuaCases {
             answer.append("true");
             int count = results.length;
             while (count > 0 && results[count - 1] == null) {
-                count--; // as the program of the real one does
+                count--; // the reference driver also drops trailing nils
             }
             for (int i = 0; i < count; i++) {
                 answer.append(' ').append(shown(results[i]));
@@ -52,12 +52,12 @@ final class LuaCases {
         return lines.size();
     }
 
-    /** Compares all of them with the real answers. */
+    /** Compares all results with those of the reference Lua. */
     void compare() {
         compare(0);
     }
 
-    /** Compares them, where numbers may be so many doubles apart. */
+    /** Compares all results, allowing numbers to differ by {@code ulps} units in the last place. */
     void compare(int apart) {
         List<String> real = RealLua.answers(lines);
         List<String> differences = new ArrayList<>();

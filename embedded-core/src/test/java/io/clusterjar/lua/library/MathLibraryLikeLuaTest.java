@@ -4,7 +4,6 @@ import io.clusterjar.lua.value.LuaTable;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** {@code math} reckons like the real Lua. */
 class MathLibraryLikeLuaTest {
     private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", 10_000);
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);
@@ -41,7 +40,7 @@ class MathLibraryLikeLuaTest {
         compare(0, "abs", "ceil", "deg", "floor", "fmod", "frexp", "ldexp", "max", "min", "mod", "modf", "rad", "sqrt");
     }
 
-    /** The last digit of these depends on the processor in the real one, too. */
+    /** The last digit of these functions depends on the CPU in the reference Lua too. */
     @Test
     void shouldReckonAsNearAsLua() {
         compare(

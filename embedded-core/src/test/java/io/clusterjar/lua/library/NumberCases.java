@@ -3,7 +3,7 @@ package io.clusterjar.lua.library;
 import io.clusterjar.lua.value.LuaNumbers;
 import java.util.Random;
 
-/** Numbers that are likely to be wrong somewhere. */
+/** Generates random numbers with a bias towards edge cases. */
 final class NumberCases {
     private static final double[] EDGES = {
         0,
@@ -59,7 +59,7 @@ final class NumberCases {
         };
     }
 
-    /** Any bits that are a number. */
+    /** Returns a finite double with random bits. */
     static double finite(Random random) {
         double value = Double.longBitsToDouble(random.nextLong());
         return Double.isNaN(value) || Double.isInfinite(value) ? 0.3 : value;

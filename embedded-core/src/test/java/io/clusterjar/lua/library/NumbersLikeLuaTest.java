@@ -7,7 +7,7 @@ import io.clusterjar.lua.value.LuaString;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Numbers become texts, and texts numbers, as in the real Lua. */
+/** Compares number formatting and parsing with the reference Lua. */
 class NumbersLikeLuaTest {
     private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", 20_000);
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);

@@ -10,7 +10,7 @@ import io.clusterjar.testing.RespClient;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Chance in scripts: the numbers that Redis' own generator gives for a seed. */
+/** Compares {@code math.random} with the generator of redis-server. */
 @BesideRedis
 class RandomLikeRedisTest {
     private static final String[] ARGUMENTS = {"", "10", "1000000", "-5, 5", "0", "3, 2", "1, 2, 3", "-2^31, 2^31 - 1"};

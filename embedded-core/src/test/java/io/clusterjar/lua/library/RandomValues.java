@@ -8,7 +8,7 @@ import io.clusterjar.lua.value.LuaTable;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Values of all types, with those often that are at some edge. */
+/** Generates Lua values of all types, with a bias towards edge cases. */
 final class RandomValues {
     private static final double[] EDGES = {
         0,
@@ -77,7 +77,7 @@ final class RandomValues {
         return LuaString.of(bytes);
     }
 
-    /** Anything but a table. */
+    /** Returns a value of any type except table. */
     @Nullable
     Object scalar() {
         return switch (random.nextInt(16)) {
@@ -91,7 +91,7 @@ final class RandomValues {
         };
     }
 
-    /** Anything, with tables in tables down to {@code depth}. */
+    /** Returns any value, with tables nested up to {@code depth}. */
     @Nullable
     Object value(int depth) {
         return depth > 0 && oneIn(2) ? table(depth) : scalar();
@@ -116,13 +116,13 @@ final class RandomValues {
         return table;
     }
 
-    /** Any key but those that lie where their address says: these come first or last as chance wants it. */
+    /** Returns a key that is not hashed by address, so that the iteration order is deterministic. */
     private @Nullable Object key() {
         Object key = scalar();
         return key instanceof LuaFunction ? null : key;
     }
 
-    /** Some of the bytes changed, taken away or added. */
+    /** Changes, removes or inserts a few bytes. */
     byte[] damage(byte[] bytes, String likely) {
         byte[] damaged = bytes.clone();
         for (int i = random.nextInt(3); i > 0 && damaged.length > 0; i--) {

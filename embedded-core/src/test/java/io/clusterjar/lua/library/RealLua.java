@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The real {@code lua5.1} on the {@code PATH}: says what the right answer is. Without one a test is skipped. */
+/** Runs {@code lua5.1} from the {@code PATH} as the reference. Skips the test if it is not installed. */
 public final class RealLua {
-    /** Runs each line of a file, and writes on a line what it returns, or the error. */
+    /** Runs each line of a file and prints its results or its error on one line. */
     private static final String PROGRAM = """
             local function show(v)
               if type(v) == 'number' then return string.format('%.17g', v) end
@@ -70,18 +70,18 @@ public final class RealLua {
             """;
 
     private static final int TIMEOUT_SECONDS = 20;
-    /** A program that has no end may want all memory; no other takes two seconds of a core. */
+    /** Limits the memory and CPU time of runaway programs. No other program needs two CPU seconds. */
     private static final String LIMITED = "ulimit -v 2000000; ulimit -t 2; exec \"$@\"";
 
     private RealLua() {}
 
-    /** What each of the lines writes; each calls {@code r} with a function and its arguments. */
+    /** Returns the output of each line. Each line calls {@code r} with a function and its arguments. */
     static List<String> answers(List<String> lines) {
         byte[] cases = Bytes.latin1(String.join("\n", lines));
         return Bytes.text(run(Bytes.latin1(PROGRAM), cases)).lines().toList();
     }
 
-    /** What {@code program.lua} prints, which may read the file that is its argument. One without an end is killed. */
+    /** Runs {@code program.lua} with a file as its argument and returns its output. Kills it on timeout. */
     public static byte[] run(byte[] source, byte[] argument) {
         String lua = OptionalProgram.LUA.require().toString();
         try {

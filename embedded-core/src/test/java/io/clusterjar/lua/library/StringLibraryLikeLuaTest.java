@@ -9,7 +9,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Random calls of {@code string} give what the real Lua gives, errors included. */
+/** Compares random {@code string} calls with the reference Lua, including errors. */
 class StringLibraryLikeLuaTest {
     private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", 20_000);
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);

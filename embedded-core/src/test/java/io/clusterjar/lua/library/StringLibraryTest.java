@@ -11,7 +11,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What {@code string} takes of the machine: stack, memory, time. */
+/** Covers the stack, memory and time limits of the {@code string} library. */
 class StringLibraryTest {
     private final LuaTable library = StringLibrary.open();
     private final LibraryCall call = new LibraryCall();

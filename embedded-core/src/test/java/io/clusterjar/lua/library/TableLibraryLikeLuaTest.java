@@ -10,13 +10,13 @@ import java.util.function.DoubleBinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** {@code table} changes tables as in the real Lua, and compares the same values in the same order. */
+/** Compares random {@code table} calls with the reference Lua, including the order of comparisons in a sort. */
 class TableLibraryLikeLuaTest {
     private static final int CASES = Integer.getInteger("clusterjar.test.lua.cases", 10_000);
     private static final long SEED = Long.getLong("clusterjar.test.lua.seed", 1);
     private static final LuaString NIL = LuaString.of("nil");
 
-    /** The orders of the program that the real Lua runs; more than 0 is true. */
+    /** The comparators of the reference driver. A positive result means true. */
     private static final List<DoubleBinaryOperator> ORDERS = List.of(
             (a, b) -> a < b ? 1 : 0,
             (a, b) -> a > b ? 1 : 0,
@@ -80,7 +80,7 @@ class TableLibraryLikeLuaTest {
         cases.compare();
     }
 
-    /** Calls a function with a table, and shows what it returns and what the table is then. */
+    /** Adds a case that records a function's result and the table's contents afterwards. */
     private void change(String name, LuaTable table, @Nullable Object... arguments) {
         JavaFunction after = call -> {
             int length = table.length();

@@ -1,3 +1,3 @@
-/** Tests of the libraries of Lua, beside the real one. */
+/** Tests of the Lua libraries, mostly against the reference Lua and redis-server. */
 @org.jspecify.annotations.NullMarked
 package io.clusterjar.lua.library;
