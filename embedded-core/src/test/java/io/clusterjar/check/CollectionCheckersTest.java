@@ -14,7 +14,6 @@ class CollectionCheckersTest {
         return ok(kind, argument, List.of(), invoked, returned);
     }
 
-    // ---- counters
 
     private static Verdict counter(Operation... operations) {
         return new CounterChecker().check(History.of(operations));
@@ -43,7 +42,7 @@ class CollectionCheckersTest {
         assertThat(verdict.explanation()).contains("lost 1 in acknowledged increments", "1 is not within 2 to 2");
     }
 
-    /** As clients record it, who cannot know that a {@code GET} is of a counter. */
+    /** Clients record a {@code GET} as a plain read, because they cannot know that the key is a counter. */
     @Test
     void shouldSayNoWhenAGetTellsThatAnIncrementIsLost() {
         History history = History.of(
@@ -80,7 +79,6 @@ class CollectionCheckersTest {
                 .isTrue();
     }
 
-    // ---- sets
 
     private static Verdict set(Operation... operations) {
         return new SetChecker().check(History.of(operations));
@@ -115,7 +113,6 @@ class CollectionCheckersTest {
                 .isTrue();
     }
 
-    // ---- lists
 
     private static Verdict list(Operation... operations) {
         return new ListChecker().check(History.of(operations));
@@ -165,7 +162,6 @@ class CollectionCheckersTest {
                 .contains("changed at index 0");
     }
 
-    // ---- all of them
 
     @Test
     void shouldNotKnowWhenWhatIsMissingMayHaveBeenDeleted() {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Invariants that no planted mistake breaks in every way that they can be broken, before scenes that break them. */
+/** Covers the invariant violations that no injected bug triggers, by creating the invalid states directly. */
 class InvariantsSayNoTest {
     private final Path directory;
     private final EmbeddedCluster cluster;
@@ -39,7 +39,7 @@ class InvariantsSayNoTest {
         stage = new Stage(cluster);
     }
 
-    /** A cluster that a test leads into what must not be. */
+    /** A scene that exposes its listener, so that a test can send fake cluster events. */
     private record Stage(EmbeddedCluster cluster, Map<Class<?>, Object> things) implements Scene {
         Stage(EmbeddedCluster cluster) {
             this(cluster, new LinkedHashMap<>());
@@ -75,13 +75,12 @@ class InvariantsSayNoTest {
         cluster.close();
     }
 
-    // ---- one-winner-per-epoch
 
     @Test
     void shouldSayNoWhenAnEpochElectsTwo() {
         var unused = Invariants.oneWinnerPerEpoch().begin(stage);
         stage.listener().onElected("node-4", 7, 2);
-        stage.listener().onElected("node-4", 7, 2); // the same votes counted again
+        stage.listener().onElected("node-4", 7, 2); // a repeated event for the same winner is allowed
         stage.listener().onElected("node-5", 8, 2);
 
         assertThatThrownBy(() -> stage.listener().onElected("node-6", 8, 2))
@@ -105,7 +104,6 @@ class InvariantsSayNoTest {
                 .hasMessage("epoch 9 elected [node-4, node-5] and node-6");
     }
 
-    // ---- epochs-never-step-back
 
     private Path nodesConf(ClusterNode node) {
         return directory.resolve(node.name()).resolve("nodes.conf");
@@ -148,7 +146,6 @@ class InvariantsSayNoTest {
         watch.onChange();
     }
 
-    // ---- all
 
     @Test
     void shouldForgetANodeWhenItHasDied() {
@@ -169,7 +166,6 @@ class InvariantsSayNoTest {
         assertThat(life.get()).isNull();
     }
 
-    // ---- all-agree-at-the-end
 
     private void assertDisagreement(String message) {
         assertThatThrownBy(() -> Invariants.allAgreeAtTheEnd().begin(stage).atEnd())

@@ -84,7 +84,7 @@ class LinearizabilityCheckerTest {
                 .isTrue();
     }
 
-    /** A number that can be set, incremented and read. */
+    /** A model of a number that can be set, incremented and read. */
     private static final class Both implements Model<Long> {
         @Override
         public Long initial() {
@@ -118,7 +118,7 @@ class LinearizabilityCheckerTest {
                 .isTrue();
     }
 
-    /** With a copy of all elements for each step no heap would be large enough. */
+    /** A model that copied all elements at each step would run out of heap. */
     @Test
     void shouldPassWhenAListIsVeryLong() {
         List<Operation> operations = new ArrayList<>();
@@ -132,7 +132,6 @@ class LinearizabilityCheckerTest {
                 .isTrue();
     }
 
-    /** Whatever way a model came to them. */
     @Test
     void shouldTakeStatesForEqualWhenTheyHoldTheSame() {
         Set<String> xy = grown(Models.set(), Kind.ADD, "x", "y", "x");
@@ -195,8 +194,8 @@ class LinearizabilityCheckerTest {
     }
 
     /**
-     * Up to five clients on one key. Answers come from a real register at a moment within the call, now and then from a
-     * lie.
+     * Generates a history of up to five clients on one key. Each call takes effect on a correct register between its
+     * invocation and its return, but some reads return a random value.
      */
     private static History random(Random random) {
         int clients = 1 + random.nextInt(5);

@@ -163,7 +163,7 @@ class LossCheckerTest {
         assertThat(report(CONTRACT, paused).verdict().isPass()).isTrue();
     }
 
-    /** What it stood still at another time does not let a replaced master serve for longer. */
+    /** A pause at another time does not extend the window in which a replaced master may acknowledge writes. */
     @Test
     void shouldExcuseLongerOnlyForPausesAboutThePromotion() {
         Duration nodeTimeout = Duration.ofSeconds(2);
@@ -198,7 +198,7 @@ class LossCheckerTest {
         }
     }
 
-    /** By such a clock a replaced master finds out late that it is alone. */
+    /** With a slow clock, a replaced master detects its isolation later. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -216,7 +216,7 @@ class LossCheckerTest {
                 .assertPassed();
     }
 
-    /** Says that a master took a member of a set, which it did not. */
+    /** Records an acknowledged {@code SADD} that the master never executed. */
     private static void acknowledge(Scene scene, ClusterNode master, String member) {
         scene.history().invoke("c", Kind.ADD, "k", member).ok(null, new Receipt(master.name(), Long.MAX_VALUE, ""));
     }
@@ -291,7 +291,7 @@ class LossCheckerTest {
                 .isTrue();
     }
 
-    /** It may have been done while the master did not know yet that it was replaced. */
+    /** The write may have been executed before the master learned that it was replaced. */
     @Test
     void shouldExcuseWhenAReplyWasHeldForLongAfterAPromotion() {
         for (long askedS : new long[] {118, 190}) {
@@ -347,7 +347,7 @@ class LossCheckerTest {
         }
     }
 
-    /** Tests share a deployment, and each may have a ledger of its own. */
+    /** Tests can share a deployment and each create a ledger, so the deployment must not retain ledgers. */
     @Test
     void shouldLetGoOfWhatALedgerKnowsWhenNobodyHasTheLedgerAnyMore() {
         try (EmbeddedCluster cluster = EmbeddedCluster.builder().masters(1).startStepped(1)) {

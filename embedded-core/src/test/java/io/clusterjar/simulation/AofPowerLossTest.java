@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Nodes whose power is lost, or whose process is killed, at any moment of writing and rewriting their log: they start
- * again with what {@code appendfsync} promises. {@code -Dclusterjar.test.seeds=10000} tries as many lives.
+ * Cuts the power or kills the process at random points of AOF writes and rewrites. After the restart, the node must
+ * have the data that {@code appendfsync} guarantees. {@code -Dclusterjar.test.seeds=10000} runs more seeds.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class AofPowerLossTest {
@@ -28,7 +28,7 @@ class AofPowerLossTest {
     private static final List<String> POLICIES = List.of("always", "everysec", "no");
     private static final int LIVES = 4;
     private static final int MAX_STEPS = 40;
-    /** {@code everysec} makes all last that is older, besides what the fsync itself takes. */
+    /** With {@code everysec}, writes older than this, plus the duration of the fsync, are durable. */
     private static final long WINDOW_MS = 1000;
 
     private record Acknowledged(long number, long atMs) {}
@@ -72,7 +72,7 @@ class AofPowerLossTest {
             }
         }
 
-        @SuppressWarnings("try") // the disk is slow until the end, whoever asks
+        @SuppressWarnings("try") // the fault only needs to stay open for the block
         private void write(EmbeddedRedis redis, ClusterNode node) {
             slowMs = random.nextInt(4) == 0 ? random.nextInt(300) : 0;
             try (LocalClient client = node.client();

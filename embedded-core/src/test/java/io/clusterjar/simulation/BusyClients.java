@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** Clients that write and read every kind of value over the network, each for itself. */
+/** A workload of independent clients that write and read several value types over the network. */
 final class BusyClients implements Workload {
     private static final int CLIENTS = 3;
     private static final int KEYS = 300;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Faults of a plan that concern clients. */
+/** Fault plan steps that select clients. */
 class ClientsInPlansTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 

@@ -5,7 +5,10 @@ import io.clusterjar.RedisErrorException;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** Every kind of value, written to whichever node runs, so that sets, hashes and snapshots have to keep their order. */
+/**
+ * A workload that writes several value types to random nodes, so that the trace depends on the iteration order of sets,
+ * hashes and snapshots.
+ */
 final class KeysAndValues implements Workload {
     private static final Duration PAUSE = Duration.ofMillis(20);
 

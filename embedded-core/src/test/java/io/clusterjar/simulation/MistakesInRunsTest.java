@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a run says to a workload that asks for what cannot be. */
+/** Error messages for workloads that misuse the simulation API. */
 class MistakesInRunsTest {
     private static final Duration ENDLESS = Duration.ofSeconds(Long.MAX_VALUE);
 
@@ -62,7 +62,7 @@ class MistakesInRunsTest {
                 .contains(result.replayLine());
     }
 
-    // ---- waiting where nothing can wait
+    // ---- Blocking calls where blocking is not allowed
 
     @Test
     void shouldSayWhatToDoWhenATaskWaitsForACommand() {
@@ -161,7 +161,7 @@ class MistakesInRunsTest {
                 .contains("c: GET k was sent to node-1 (127.0.0.1:7000), but no reply arrived within 2s");
     }
 
-    // ---- what is out of bounds
+    // ---- Invalid arguments
 
     @Test
     void shouldSayWhatIsWrongWhenARunIsAskedForWhatCannotBe() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is seen of a machine that has lost its power, and of one whose process alone has died. */
+/** How clients and other nodes observe a power loss, compared with a process crash. */
 class PowerLossTest {
     private final EmbeddedCluster cluster =
             EmbeddedCluster.builder().masters(3).replicas(1).startStepped(7);
@@ -35,14 +35,13 @@ class PowerLossTest {
                 .hasMessageContaining(message);
     }
 
-    /** Clients that the node knows of. */
     private static long clients(ClusterNode node) {
         return String.valueOf(node.execute("CLIENT", "LIST", "TYPE", "normal"))
                 .lines()
                 .count();
     }
 
-    /** Ends of connections that {@code node} has with nodes of the cluster, by direction. */
+    /** Counts the cluster bus links of {@code node} in one direction. */
     private static long busLinks(ClusterNode node, String direction) {
         return ((List<?>) node.execute("CLUSTER", "LINKS"))
                 .stream()

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a plan does to single requests. */
+/** Request faults in fault plans. */
 class RequestsInPlansTest {
     private static final String KEY = "cart:42";
 
@@ -85,7 +85,7 @@ class RequestsInPlansTest {
     }
 
     @Test
-    @Timeout(value = 1, unit = TimeUnit.DAYS) // as many seeds as one likes
+    @Timeout(value = 1, unit = TimeUnit.DAYS) // allows any number of seeds
     void shouldHoldEveryInvariantWhenRequestsAreInTheMix() {
         Simulation.of(EmbeddedCluster.builder().masters(3).replicas(1).nodeTimeout(Duration.ofSeconds(5)))
                 .faults(FaultMix.of(FaultMix.Kind.REQUESTS, FaultMix.Kind.PAIR, FaultMix.Kind.PAUSE)

@@ -23,7 +23,7 @@ class RunThreadsTest {
         return Simulation.of(cluster()).workload(workload);
     }
 
-    /** Two writers and a reader through the crash of a master, with the default node timeout of 15 s. */
+    /** Runs two writers and a reader through a master crash, with the default node timeout of 15 s. */
     private static void throughAFailover(Run run, List<String> told) {
         run.cluster().network().allLinks().on(Plane.CLIENT).latency(Duration.ofMillis(5));
         for (String name : List.of("w1", "w2")) {

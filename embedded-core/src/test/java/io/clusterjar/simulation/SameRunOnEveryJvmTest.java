@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A seed is a promise: whoever runs it elsewhere sees the same. So other JVMs run the same seeds: one that compiles
- * nothing, one whose identity hashes are all other numbers, and every other JDK that is installed.
+ * A seed must produce the same run everywhere. Compares trace hashes with an interpreted JVM, a JVM with different
+ * identity hashes, and every other installed JDK.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("once")
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 class SameRunOnEveryJvmTest {
     private static final String OWN_HOME = System.getProperty("java.home");
     private static final int SEEDS = 2;
-    /** Without a compiler it takes long. */
+    /** Fewer seeds, because the interpreter is slow. */
     private static final int INTERPRETED_SEEDS = 1;
 
     @Test
@@ -58,7 +58,7 @@ class SameRunOnEveryJvmTest {
         }
     }
 
-    /** What {@link TraceHashes} prints in a JVM of its own. */
+    /** Runs {@link TraceHashes} in a new JVM and returns its output. */
     private static List<String> elsewhere(String javaHome, int seeds, String... options)
             throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("-XX:+UseSerialGC"));

@@ -57,7 +57,7 @@ class SeedsTest {
         assertThat(result.passed()).isTrue();
     }
 
-    /** In a JVM of its own, for none can change its environment. */
+    /** Runs in a new JVM, because a JVM cannot change its own environment variables. */
     static final class Told {
         private Told() {}
 

@@ -23,7 +23,7 @@ class ShrinkerTest {
                 .nodeTimeout(Duration.ofSeconds(2));
     }
 
-    /** Two faults that meet, among thirty-two that do not matter. */
+    /** Returns a plan with two overlapping faults that cause the failure, and 32 irrelevant ones. */
     private static FaultPlan manyFaults() {
         List<FaultStep> steps = new ArrayList<>();
         for (int i = 0; i < 32; i++) {
@@ -114,7 +114,9 @@ class ShrinkerTest {
                 .hasValueSatisfying(found -> assertThat(found.getMessage()).isEqualTo("1 times 10"));
     }
 
-    /** All that a workload throws breaks the same invariant. */
+    /**
+     * Every workload exception violates the same invariant, so the invariant name alone does not identify a failure.
+     */
     @Test
     void shouldKeepWhatFailedWhenTheTestFailsOtherwiseInASmallerCluster() {
         Simulation simulation = Simulation.of(nodes(3, 1))
@@ -157,7 +159,10 @@ class ShrinkerTest {
         assertThat(shrunk.after().plan().steps()).hasSizeLessThan(34);
     }
 
-    /** The run became so short that its fault never begins, and there was no run left to try it without. */
+    /**
+     * Shrinking makes the run end before its fault starts, and then reaches the run limit before it can remove that
+     * fault.
+     */
     @Test
     void shouldLeaveWhatCanBeRunWhenItHasNoRunsLeft() {
         Simulation simulation = Simulation.of(nodes(1, 0))

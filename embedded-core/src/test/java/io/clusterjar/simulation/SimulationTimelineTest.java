@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a failing simulation leaves behind. */
+/** The timeline files that a failed simulation writes. */
 class SimulationTimelineTest {
     private static final String OWN_FOLDER = SimulationTimelineTest.class.getName();
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Replicas that go to masters which have lost theirs, slots that two masters claim, and nodes that come back to another
- * cluster than they left, under every invariant. More seeds: {@code -Dclusterjar.test.seeds=10000}.
+ * Checks all invariants under replica migration, conflicting slot claims, and nodes that restart into a changed
+ * topology. {@code -Dclusterjar.test.seeds=10000} runs more seeds.
  */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 @Tag("once")
@@ -22,7 +22,7 @@ class SlotsAndReplicasMoveTest {
     private static final long SEEDS = Long.getLong("clusterjar.test.seeds", 15);
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);
 
-    /** The first master loses both replicas, gets one of another master's, and dies itself. */
+    /** The first master loses both replicas, receives one from another master, and then crashes. */
     private static final String ORPHAN = """
             @1000+35000 crash node-4,node-7
             @20000+12000 crash node-1
@@ -35,7 +35,7 @@ class SlotsAndReplicasMoveTest {
                 .workload(new WritesBesideNodes())
                 .invariants(Invariants.all())
                 .duration(Duration.ofSeconds(40))
-                .convergence(Duration.ofMinutes(5)) // a MIGRATE that lost its target waits a minute for it
+                .convergence(Duration.ofMinutes(5)) // MIGRATE waits a minute for an unreachable target
                 .seedRange(FIRST_SEED, FIRST_SEED + SEEDS - 1)
                 .parallelism(2);
     }

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Standalone masters and their replicas live through simulations as clusters do. */
 @Tag("once")
 class StandaloneSimulationTest {
     private static Simulation simulation(int replicas) {
@@ -80,7 +79,7 @@ class StandaloneSimulationTest {
         }
     }
 
-    /** The master dies without having saved: what it held is gone, with the replica's copy. */
+    /** The master restarts without persisted data, and the full resync then empties its replicas. */
     @Test
     void shouldReplayAndShrinkAFailureWhenDataAreLost() {
         Simulation losing = simulation(2).workload(run -> {

@@ -11,10 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Our own cluster under everything that the standard mix does to it: a few seeds here, and as many as one likes with
- * {@code -Dclusterjar.test.seeds=10000}.
- */
+/** Checks all invariants under the standard fault mix. {@code -Dclusterjar.test.seeds=10000} runs more seeds. */
 @Timeout(value = 1, unit = TimeUnit.DAYS)
 @Tag("once")
 class StandardMixTest {
@@ -22,7 +19,7 @@ class StandardMixTest {
     private static final long FIRST_SEED = Long.getLong("clusterjar.test.seed", 1);
     private static final int THREADS = 2;
 
-    /** Seeds that broke something once, by the steps that they had: what the mix makes of a seed may change. */
+    /** A regression case. It is stored as steps, because the plan that the mix generates for a seed may change. */
     private static final String SLOW_DISK_WHILE_CATCHING_UP = """
             @517+16351 cut node-1,node-9,node-10,node-12,node-14 rest
             @36656+1399 cut node-1,node-2,node-3,node-5,node-7,node-10,node-11,node-13,node-14 node-4,node-6,node-8,node-9,node-12,node-15 mode=RESET

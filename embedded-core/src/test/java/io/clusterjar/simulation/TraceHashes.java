@@ -9,17 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Prints the trace hashes of some runs, a line each. The lines have to be the same on every JVM, with any options:
- * whoever compares the output of two has compared every byte that any node got.
+ * Prints one trace hash per run. The output must be the same on every JVM and with any options. The hash covers every
+ * byte that any node received.
  */
 public final class TraceHashes {
     private TraceHashes() {}
 
-    /**
-     * Prints them.
-     *
-     * @param args how many seeds of a cluster of six; half as many of one of fifteen
-     */
+    /** Takes one argument: the number of seeds for a 6-node cluster. A 15-node cluster runs half as many. */
     public static void main(String[] args) {
         lines(Integer.parseInt(args[0])).forEach(System.out::println);
     }

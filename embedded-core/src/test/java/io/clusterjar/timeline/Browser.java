@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A real browser without a screen: what a page has become once its scripts ran. */
+/** A headless browser that returns the DOM of a page after its scripts have run. */
 final class Browser {
     private static final long PATIENCE_SECONDS = 120;
 
@@ -23,16 +23,15 @@ final class Browser {
         this.directory = directory;
     }
 
-    /** The browser of this machine; without one the test is skipped. */
+    /** Returns the installed browser, or skips the test if there is none. */
     static Browser orSkip(Path directory) {
         return new Browser(OptionalProgram.BROWSER.require(), directory);
     }
 
     /**
-     * Opens a page from a file and lets a script have its way with it.
+     * Opens the page from a file and runs a script in it.
      *
-     * @param script ends with a {@code return} of something that JSON can say
-     * @return the page as it is then, with the answer
+     * @param script must end with a {@code return} of a value that can be serialised as JSON
      */
     Page open(String html, String script) throws IOException, InterruptedException {
         String guard = "<script>window.wrong = []; onerror = (m, s, line) => { wrong.push(m + ' in line ' + line); "
@@ -73,9 +72,8 @@ final class Browser {
         return Files.readString(dom, StandardCharsets.UTF_8);
     }
 
-    /** What became of a page. */
     record Page(String dom) {
-        /** What the script returned, and what went wrong meanwhile, as JSON. */
+        /** Returns the script's result and any JavaScript errors, as JSON. */
         String answer() {
             Matcher answer = Pattern.compile("<pre id=\"answer\">(.*?)</pre>", Pattern.DOTALL)
                     .matcher(dom);
@@ -86,7 +84,7 @@ final class Browser {
             return answer.group(1).replace("&gt;", ">").replace("&lt;", "<").replace("&amp;", "&");
         }
 
-        /** What the page says of itself in a {@code data-} attribute of its body. */
+        /** Returns the value of a {@code data-} attribute of the body. */
         long number(String name) {
             Matcher value =
                     Pattern.compile("<body[^>]* data-" + name + "=\"(\\d+)\"").matcher(dom);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page, in a real browser. */
+/** Tests the HTML timeline in a headless browser. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("once")
 class HtmlPageTest {
@@ -25,7 +25,7 @@ class HtmlPageTest {
     @TempDir
     Path directory;
 
-    /** A long quiet time, a master cut off and replaced, a promise broken, a long quiet time. */
+    /** Records an isolated master, its failover and a violation, between two long idle periods. */
     @BeforeAll
     static void play() {
         try (EmbeddedCluster cluster =
@@ -98,7 +98,7 @@ class HtmlPageTest {
 
         assertThat(shown.answer())
                 .contains("\"fault\":true,\"violation\":true")
-                .containsPattern("\"seconds\":[2-3]\\d\\.") // the fault took half a minute, the run took twenty
+                .containsPattern("\"seconds\":[2-3]\\d\\.") // the fault lasted 30 seconds, the run 20 minutes
                 .contains("\"fault-begun\"", "\"elected\"", "\"vote-granted\"", "\"violation\"")
                 .contains("\"elected\":true,\"later\":false")
                 .containsPattern("\"red\":[3-9]")

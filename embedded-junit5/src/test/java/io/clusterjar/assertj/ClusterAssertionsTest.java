@@ -17,7 +17,6 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.MultipleFailuresError;
 
-/** What assertions about a cluster hold for true, and what they say when it is not. */
 @RedisCluster(replicas = 1)
 class ClusterAssertionsTest {
     private static final String KEY = "cart:42";

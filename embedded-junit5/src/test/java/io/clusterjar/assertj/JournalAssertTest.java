@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClusterClient;
 
-/** What assertions about requests hold for true, and what they say when it is not. */
 @RedisCluster(replicas = 1)
 class JournalAssertTest {
     private static final String KEY = "cart:42";
@@ -111,7 +110,7 @@ class JournalAssertTest {
             assertFails(() -> assertThat(journal).didNotReceive("BLPOP"), "BLPOP cart:42 0 -> pending for ");
             assertFails(() -> assertThat(journal).received("GET"), "\npending requests:\n", "BLPOP cart:42 0");
 
-            journal.clear(); // it was asked before
+            journal.clear(); // the pending request arrived before this call
             assertThat(journal).didNotReceive("BLPOP");
             try (Journal later = cluster.journal()) {
                 assertThat(later).didNotReceive("BLPOP");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.RedisClient;
 
-/** What slips in annotations and parameters are told. */
+/** Error messages for invalid annotations and test parameters. */
 @SuppressWarnings("deprecation")
 class BadAnnotationTest {
     private static void assertRefused(Class<?> type, String... parts) {

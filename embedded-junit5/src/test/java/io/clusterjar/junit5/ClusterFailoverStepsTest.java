@@ -68,7 +68,7 @@ class ClusterFailoverStepsTest {
         RBucket<String> bucket = redisson.getBucket(KEY, StringCodec.INSTANCE);
         bucket.set("book");
         failOver(step, this::awaitTopologyRefresh);
-        cluster.network().heal(); // Redisson asks only the nodes that it knows as masters, so one of them must learn
+        cluster.network().heal(); // Redisson queries only the masters that it knows, so the announcement must reach one
         assertThat(bucket.get()).isEqualTo("book");
         assertThat(bucket.getAndSet("pen")).isEqualTo("book");
     }

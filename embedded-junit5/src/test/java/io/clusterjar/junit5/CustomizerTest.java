@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.UnifiedJedis;
 
-/** What attributes cannot say, or say in other letters than Redis, reaches nodes and ready clients. */
+/** Customizer settings and differently capitalised parameters reach both the nodes and the injected clients. */
 class CustomizerTest {
     private static class Secret implements DeploymentCustomizer<EmbeddedClusterBuilder> {
         @Override

@@ -22,7 +22,10 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import redis.clients.jedis.RedisClusterClient;
 
-/** An annotation says what its nodes are made of, and what these cannot do aborts a test. */
+/**
+ * The {@code engine} attribute selects the node implementation. An operation that the engine does not support aborts
+ * the test.
+ */
 class EngineTest {
     private static EmbeddedCluster running;
 

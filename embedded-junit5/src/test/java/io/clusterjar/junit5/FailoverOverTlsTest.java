@@ -2,7 +2,6 @@ package io.clusterjar.junit5;
 
 import org.junit.jupiter.api.Tag;
 
-/** The same clients through the same fail-overs, by TLS. */
 @RedisCluster(masters = 3, replicas = 1, tls = true)
 @Tag("slow")
 class FailoverOverTlsTest extends FailoverWithClientsTest {}

@@ -17,7 +17,7 @@ import org.redisson.client.codec.StringCodec;
 import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.UnifiedJedis;
 
-/** The ready clients, each through the crash of the master that holds its key. */
+/** Runs each injected client through a crash of the master that owns its key. */
 @RedisCluster(masters = 3, replicas = 1)
 @SuppressWarnings("deprecation")
 class FailoverWithClientsTest {
@@ -114,7 +114,7 @@ class FailoverWithClientsTest {
         cluster.await().fastForward().masterOf("k").isNot(old);
     }
 
-    /** As an application does: until it succeeds. */
+    /** Retries the command until it succeeds, as an application would. */
     private static <T> T retrying(EmbeddedCluster cluster, Supplier<T> command) {
         List<T> answer = new ArrayList<>();
         cluster.await().until("an answer", () -> answer.add(command.get()));

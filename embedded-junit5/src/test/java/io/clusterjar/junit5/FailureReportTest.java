@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 
-/** What a failed test tells of its cluster. */
+/** The deployment state that is attached to a test failure. */
 class FailureReportTest {
     private static DeploymentState state(Throwable failure) {
         return Stream.of(failure.getSuppressed())

@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs test classes in a class loader of their own. */
+/** Runs test classes in a separate class loader. */
 final class Isolated {
     private Isolated() {}
 
     /**
-     * What {@code runner.messages(type)} returns there.
+     * Calls {@code runner.messages(type)} in a new class loader and returns the result.
      *
-     * @param without jars whose names begin so are not on the class path
+     * @param without name prefixes of the jars to omit from the class path
      */
     static List<?> run(Class<?> runner, Class<?> type, String... without) throws Exception {
         URL[] urls = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

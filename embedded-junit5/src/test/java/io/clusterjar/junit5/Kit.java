@@ -6,11 +6,10 @@ import java.util.List;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** Runs classes that fail on purpose. */
+/** Runs nested test classes with the JUnit test kit and collects their failures. */
 public final class Kit {
     private Kit() {}
 
-    /** What everything failed with in the classes' run. */
     static List<Throwable> failures(Class<?>... cases) {
         var builder = EngineTestKit.engine("junit-jupiter");
         for (Class<?> type : cases) {
@@ -30,7 +29,7 @@ public final class Kit {
         return failures.get(0);
     }
 
-    /** The failures' texts, which mean something across class loaders. */
+    /** Returns the failures as strings, which can cross class loaders. */
     public static List<String> messages(Class<?> type) {
         return failures(type).stream().map(Throwable::toString).toList();
     }

@@ -35,9 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** When deployments begin, begin anew and end. */
+/** When deployments are started, reset and closed. */
 class LifecycleTest {
-    /** What the cases saw; they run one after another. */
+    /** The deployments that the cases received. The cases run sequentially. */
     private static final List<RedisDeployment> SEEN = Collections.synchronizedList(new ArrayList<>());
 
     @BeforeEach
@@ -75,7 +75,7 @@ class LifecycleTest {
         }
     }
 
-    // ---- per class
+    // ---- Per class
 
     @RedisCluster(replicas = 1)
     @TestMethodOrder(MethodOrderer.MethodName.class)
@@ -151,7 +151,7 @@ class LifecycleTest {
         assertThat(run(2, StoryCase.class)).hasSize(1);
     }
 
-    // ---- per method
+    // ---- Per method
 
     @RedisStandalone(lifecycle = DeploymentLifecycle.PER_METHOD)
     static class OwnCase {
@@ -204,7 +204,7 @@ class LifecycleTest {
         assertThat(run(1, OnMethodCase.class)).hasSize(1);
     }
 
-    // ---- nested, inherited, composed
+    // ---- Nested, inherited and composed annotations
 
     @RedisCluster(masters = 1)
     static class OuterCase {
@@ -284,7 +284,7 @@ class LifecycleTest {
         assertThat(seen.stream().filter(EmbeddedRedis.class::isInstance)).hasSize(1);
     }
 
-    // ---- class templates
+    // ---- Class templates
 
     @ParameterizedClass
     @ValueSource(strings = {"a", "b"})
@@ -314,7 +314,7 @@ class LifecycleTest {
         assertThat(run(2, TemplateCase.class)).hasSize(1).allSatisfy(LifecycleTest::assertClosed);
     }
 
-    // ---- one instance for a class, dynamic tests
+    // ---- One test instance per class, and dynamic tests
 
     @RedisStandalone
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLocksProvider.Lock;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** Tests that JUnit runs at once. */
+/** Deployments under JUnit's parallel execution. */
 class ParallelTest {
     private static final Set<RedisDeployment> SEEN = ConcurrentHashMap.newKeySet();
     private static final AtomicInteger RUNNING = new AtomicInteger();

@@ -16,7 +16,7 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** Lettuce logs more than others; in a healthy run it has nothing to say. */
+/** Lettuce logs more than the other clients, but must log nothing in a healthy run. */
 class QuietClientsTest {
     private static final int MAX_RUNS = 5;
 
@@ -38,10 +38,7 @@ class QuietClientsTest {
         }
     }
 
-    /**
-     * Runs in a class loader of its own, in which Lettuce is not there yet: its loggers stay what they are when it
-     * comes.
-     */
+    /** Runs in a new class loader before Lettuce is loaded, because Lettuce selects its logger factory only once. */
     public static final class Logging {
         private Logging() {}
 
@@ -79,7 +76,7 @@ class QuietClientsTest {
         logger.setUseParentHandlers(false);
         try {
             int runs = 0;
-            do { // a busy machine lets it wait in vain, and it says so; our own noise would come each time
+            do { // retry on timeouts, which a busy machine causes; a real defect would log in every run
                 heard.records.clear();
                 assertThat(Isolated.run(Logging.class, ClusterCase.class)).isEmpty();
                 assertThat(Isolated.run(Logging.class, StandaloneCase.class)).isEmpty();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Deployments that a test asks for by a field. */
+/** Deployments that are declared in {@code @RegisterExtension} fields. */
 class RegisteredExtensionTest {
     @Nested
     class ByAStaticField {
@@ -175,7 +175,7 @@ class RegisteredExtensionTest {
         assertThat(Kit.failures(LoadedByTheField.class)).isEmpty();
         OnDisk.directory = directory;
         assertThat(Kit.failures(OnDisk.class)).isEmpty();
-        assertThat(Kit.failures(OnDisk.class)).isEmpty(); // with what the first run has saved
+        assertThat(Kit.failures(OnDisk.class)).isEmpty(); // the directory now has the data of the first run
     }
 
     static class LoadedByTheField {

@@ -13,7 +13,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Failures of simulated tests, and the faults that matter to them. */
+/** Shrinking the fault plan of a failed {@code @SimulatedCluster} test. */
 class SeedShrinkerTest {
     private static final String FAULTS = "@100+500 pause node-2; @1000+2000 crash node-1; @1500+500 pause node-3";
 
@@ -26,7 +26,7 @@ class SeedShrinkerTest {
                 assertThat(node.isRunning()).as("the first runs").isTrue();
                 assertThat(run.duration())
                         .isGreaterThan(
-                                Duration.ofMillis(200)); // fails as well when runs are too short, without any fault
+                                Duration.ofMillis(200)); // a very short run fails too, without any fault
                 run.sleep(Duration.ofMillis(100));
             }
         }

@@ -21,14 +21,17 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 import redis.clients.jedis.RedisSentinelClient;
 
-/** Jedis, Lettuce and Redisson side by side, through what happens to sentinels besides the death of a master. */
+/**
+ * Runs Jedis, Lettuce and Redisson through a partition, the loss of the sentinel majority, a flapping link and TILT
+ * mode.
+ */
 @RedisSentinel(replicas = 2, minReplicasToWrite = 1, downAfter = "5s")
 @Tag("once")
 @Tag("slow")
 class SentinelTroubleWithClientsTest {
     private EmbeddedSentinel redis;
     private ClusterNode master;
-    /** Each writes a value under its own name. */
+    /** One writer per client library, which uses the library's name as its key. */
     private Map<String, Consumer<String>> clients;
 
     @BeforeEach
@@ -52,7 +55,7 @@ class SentinelTroubleWithClientsTest {
         clients.keySet().forEach(name -> write(name, value));
     }
 
-    /** A client may fail for a while; then what it writes is where it belongs. */
+    /** Retries the write until the value is on the current master. */
     private void write(String name, String value) {
         redis.await().untilAsserted(() -> {
             clients.get(name).accept(value);
@@ -70,9 +73,10 @@ class SentinelTroubleWithClientsTest {
         redis.clock().advance(Duration.ofSeconds(11)); // min-replicas-max-lag is 10
 
         assertThat(master.isMaster()).isTrue();
-        write("jedis", "meanwhile"); // both listen to sentinels
+        write("jedis", "meanwhile"); // Jedis and Redisson get the new master from the sentinels
         write("redisson", "meanwhile");
-        // this one asks them only when it has lost its connection, which the old master ends when it is told to follow
+        // Lettuce queries the sentinels only when it reconnects. The old master closes the connection only when it is
+        // demoted.
         assertThatThrownBy(() -> clients.get("lettuce").accept("lost")).hasMessageContaining("NOREPLICAS");
 
         split.close();
@@ -83,8 +87,8 @@ class SentinelTroubleWithClientsTest {
 
     @Test
     void shouldHearErrorsUntilMostSentinelsAreBack() {
-        // Were they started anew, they would take no replica that had been without its master for longer than they
-        // know.
+        // Isolate the sentinels instead of restarting them. A restarted sentinel rejects replicas whose master link has
+        // been down for longer than it has observed.
         List<Fault> lost = redis.sentinels().subList(1, 3).stream()
                 .map(sentinel -> redis.network().isolate(sentinel, Cut.RESET))
                 .toList();
@@ -92,7 +96,7 @@ class SentinelTroubleWithClientsTest {
         redis.clock().advance(Duration.ofSeconds(60));
 
         assertThat(redis.sentinels().get(0).masterOf("mymaster")).contains(master);
-        clients.values().parallelStream() // each waits for its time-outs
+        clients.values().parallelStream() // each client waits for its timeouts
                 .forEach(client ->
                         assertThatThrownBy(() -> client.accept("lost")).isNotNull());
 
@@ -103,7 +107,7 @@ class SentinelTroubleWithClientsTest {
 
     @Test
     void shouldStayWithTheMasterWhenItsLinkFlaps() {
-        try (Fault frozen = redis.clock().freeze()) { // or a pause of this JVM would make the link's longer
+        try (Fault frozen = redis.clock().freeze()) { // otherwise a JVM pause would lengthen the outage
             for (int i = 0; i < 5; i++) {
                 try (Fault cut = redis.network().isolate(master, Cut.RESET)) {
                     assertThat(List.of(frozen, cut)).allMatch(Fault::isActive);

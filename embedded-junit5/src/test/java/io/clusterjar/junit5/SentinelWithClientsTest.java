@@ -14,7 +14,7 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 import redis.clients.jedis.RedisSentinelClient;
 
-/** The ready clients ask sentinels where their master is, and go on with the next one when it crashes. */
+/** Injected clients discover the master through the sentinels, and switch to the new master after a failover. */
 @RedisSentinel(masters = "orders", replicas = 1)
 class SentinelWithClientsTest {
     @Test

@@ -23,7 +23,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** One cluster for many classes, as a launcher's session has them. */
+/** With {@code PER_RUN}, the classes of a launcher session share a cluster. */
 class SharedByTheRunTest {
     private static final Queue<EmbeddedCluster> SEEN = new ConcurrentLinkedQueue<>();
 
@@ -88,7 +88,7 @@ class SharedByTheRunTest {
     void shouldBeOneForAllClassesThatSayTheSameUntilTheRunIsOver() {
         try (LauncherSession session = LauncherFactory.openSession()) {
             run(session, 5, Orders.class, SaysTheSame.class, SaysSomethingElse.class);
-            run(session, 2, Orders.class); // as Surefire has each class executed by itself
+            run(session, 2, Orders.class); // Surefire executes each class separately
             assertThat(SEEN).hasSize(7);
             assertThat(Set.copyOf(SEEN)).hasSize(2);
         }

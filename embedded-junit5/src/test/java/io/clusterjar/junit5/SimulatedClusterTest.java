@@ -34,9 +34,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** A test for each seed, in virtual time. */
 class SimulatedClusterTest {
-    // ---- what tests look like
 
     @SimulatedCluster(seeds = "1..3")
     void shouldFailOverInVirtualTime(EmbeddedCluster cluster, SimulatedClient client, ClusterClock clock) {
@@ -122,7 +120,7 @@ class SimulatedClusterTest {
         }
     }
 
-    /** Lifecycle methods stand outside the simulation's thread, and let time pass when they wait. */
+    /** Lifecycle methods run outside the simulated thread. Their blocking calls advance virtual time. */
     static class LifecycleCase {
         private String before;
 
@@ -177,7 +175,7 @@ class SimulatedClusterTest {
                 .assertStatistics(statistics -> statistics.succeeded(3).failed(0));
     }
 
-    // ---- failures
+    // ---- Failures
 
     static class EvenSeedsFailCase {
         @SimulatedCluster(seeds = "1..4, 10", faults = "@100+50 pause node-1")
@@ -312,7 +310,8 @@ class SimulatedClusterTest {
     static class StuckCase {
         @SimulatedCluster(seeds = "1")
         @Timeout(1)
-        void waitsForReal(Run started) throws InterruptedException { // what it asks for is there before its time runs
+        // the parameter starts the cluster before the timeout begins
+        void waitsForReal(Run started) throws InterruptedException {
             new CountDownLatch(1).await();
         }
     }
@@ -384,7 +383,7 @@ class SimulatedClusterTest {
     static class BesideALiveClusterCase {
         @Test
         void live(EmbeddedCluster cluster) {
-            cluster.clock().speed(2); // a simulated one refuses
+            cluster.clock().speed(2); // a simulated cluster would reject this call
         }
 
         @SimulatedCluster(seeds = "1", replicas = 0)

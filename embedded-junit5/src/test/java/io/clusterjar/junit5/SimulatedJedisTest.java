@@ -30,7 +30,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 class SimulatedJedisTest {
-    /** What an application would have: it takes a client and knows nothing of simulations. */
+    /** Typical application code, which takes a client and does not depend on the simulation API. */
     private static final class Visits {
         private final UnifiedJedis jedis;
 
@@ -129,7 +129,7 @@ class SimulatedJedisTest {
             assertThat(Duration.between(began, cluster.clock().now()))
                     .isBetween(Duration.ofSeconds(10), Duration.ofSeconds(11));
             assertThat(jedis.set("k", "3"))
-                    .isEqualTo("OK"); // with ten seconds of its own, and a new master within them
+                    .isEqualTo("OK"); // a new 10 s deadline, within which the failover completes
         }
     }
 
@@ -191,7 +191,7 @@ class SimulatedJedisTest {
             cluster.clientView("z1").placeWith(master);
             try (Fault cut = cluster.network().isolate(master)) {
                 cluster.clock().advance(Duration.ofSeconds(1));
-                jedis.set("k", "2"); // the minority still takes writes
+                jedis.set("k", "2"); // the minority still accepts writes
                 assertThat(cut.isActive()).isTrue();
             }
         }
@@ -236,7 +236,7 @@ class SimulatedJedisTest {
         }
     }
 
-    /** Its own sockets throw away what they have not sent when they close. */
+    /** Jedis' own sockets discard unsent data when they close. */
     @Test
     void shouldNotDoLaterWhatJedisHasGivenUp() {
         try (EmbeddedCluster cluster = stepped()) {
@@ -261,7 +261,7 @@ class SimulatedJedisTest {
             old.crash();
             cluster.await().masterOf("k").isNot(old);
 
-            jedis.set("k", "v"); // learns of it
+            jedis.set("k", "v"); // refreshes the topology
 
             assertThat(jedis.getClusterNodes()).hasSize(5).doesNotContainKey(old.host() + ":" + old.port());
             assertThat(jedis.scriptLoad("return 1", "k")).isNotEmpty();

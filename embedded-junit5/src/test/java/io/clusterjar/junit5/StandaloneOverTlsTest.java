@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 
-/** The same clients of one node, by TLS, where they have to show who they are. */
+/** Runs the standalone tests over mutual TLS. */
 @RedisStandalone(replicas = 1, password = "secret", tls = true, config = "tls-auth-clients=yes")
 class StandaloneOverTlsTest extends StandaloneParametersTest {
     @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** The files and the text that a failed test leaves behind. */
+/** The timeline files and the message of a failed test. */
 class TimelineReportTest {
     @TempDir
     Path directory;

@@ -19,7 +19,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 
-/** Clients that come in as a user of few rights, and go on as him when the master of their key is gone. */
+/** Clients authenticate as a restricted ACL user, and remain that user after a failover. */
 @RedisCluster(
         masters = 3,
         replicas = 1,

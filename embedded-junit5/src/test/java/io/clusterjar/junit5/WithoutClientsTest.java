@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
-/** A user without any client library, or with one that lacks what it needs. */
+/** Runs the extension with client libraries, or their dependencies, missing from the class path. */
 @Tag("slow")
 class WithoutClientsTest {
     @RedisCluster
@@ -83,7 +83,7 @@ class WithoutClientsTest {
                 .contains("JedisCluster", "is missing from the class path", "pool2");
     }
 
-    /** What a class fails with when the class path has no jar whose name begins so. */
+    /** Runs a class without the jars that have the given name prefixes, and returns its failure messages. */
     private static List<?> messagesWithout(Class<?> type, String... jars) throws Exception {
         return Isolated.run(Kit.class, type, jars);
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 
-/** A test writes with a client of its own, and is told which losses Redis' protocol excuses. */
+/** Writes with an ordinary client and checks which lost writes Redis' guarantees permit. */
 @RedisCluster(masters = 3, replicas = 1)
 class WriteLedgerTest {
     private static final LossContract CONTRACT = LossContract.of(Duration.ofSeconds(15));

@@ -14,7 +14,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.util.SafeEncoder;
 
 class CourierTest {
-    /** The centre has no memory for a moment, in the midst of events that follow each other at once. */
+    /** The central server rejects one event in the middle of a burst with an OOM error. */
     @Test
     void shouldBringAnEventAgainWhenItWasRefusedBetweenOthers() {
         try (EmbeddedRedis centre = EmbeddedRedis.builder().start();
@@ -38,7 +38,7 @@ class CourierTest {
         }
     }
 
-    /** Somebody's script keeps the box busy when the courier looks for the first time. */
+    /** The local server replies BUSY to the forwarder's first read. */
     @Test
     void shouldBringBytesAsTheyAreWhenTheBoxWasBusyBefore() {
         try (EmbeddedRedis centre = EmbeddedRedis.builder().start();

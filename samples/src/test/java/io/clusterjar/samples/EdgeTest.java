@@ -22,7 +22,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 
-/** A box is killed again and again, in a JVM of its own, and its link comes and goes. */
+/** Runs the edge sample in a separate JVM, kills it repeatedly, and cuts and restores its link. */
 @Tag("once")
 @Tag("slow")
 class EdgeTest {
@@ -37,7 +37,7 @@ class EdgeTest {
     @TempDir
     Path directory;
 
-    /** The program as a user runs it. */
+    /** The sample, started from the command line. */
     private final class Box implements AutoCloseable {
         private final Process process;
         private final Jedis copy;
@@ -71,7 +71,7 @@ class EdgeTest {
             events.xadd("events", StreamEntryID.NEW_ENTRY, Map.of("number", "" + number));
         }
 
-        /** As when somebody pulls the plug. */
+        /** Kills the process without a clean shutdown. */
         @Override
         public void close() {
             copy.close();
@@ -91,11 +91,11 @@ class EdgeTest {
                 .start();
     }
 
-    /** An application with a thread for each request, whose first attempt names a centre that cannot be. */
+    /** An application with one thread per request. Its first attempt to start uses an invalid master port. */
     static final class ManyThreads {
         private ManyThreads() {}
 
-        /** Words: the directory. */
+        /** Takes one argument: the data directory. */
         public static void main(String[] words) throws InterruptedException {
             Path directory = Path.of(words[0]);
             try (EdgeBox refused = new EdgeBox(directory, "box-1", new HostAndPort("127.0.0.1", 70_000))) {
@@ -129,7 +129,9 @@ class EdgeTest {
                 .containsExactly("ERR Invalid master port", "50 events", "few clients", "few clients");
     }
 
-    /** Whether what came from the centre as a whole is written down: until then a killed box has what it had before. */
+    /**
+     * Returns true once the full resync is in the AOF. Until then, a killed process restarts with its previous data.
+     */
     private static boolean isLogged(Jedis copy) {
         String info = copy.info("persistence");
         return info.contains("aof_enabled:1")

@@ -15,8 +15,8 @@ class FailoverTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(15);
 
     /**
-     * Asked every half node timeout, reported to the others as often, elected within a second, and two turns of a
-     * tenth.
+     * The sum of the node timeout, half of it until the next ping, another half for gossip, one second for the
+     * election, and two ticks of 100 ms.
      */
     private static final Duration ELECTED_AT_MOST = NODE_TIMEOUT.multipliedBy(2).plusMillis(1200);
 
@@ -42,7 +42,7 @@ class FailoverTest {
 
         assertThat(outcome.elected()).isTrue();
         assertThat(outcome.outage()).isBetween(NODE_TIMEOUT, ELECTED_AT_MOST);
-        // In 20 steps of 20 increments each without replication, a part goes to the slots of the one master in three.
+        // Replication is cut for 20 steps of 20 increments. Only some of them go to the slots of the crashed master.
         assertThat(outcome.findings().lost()).isBetween(1L, 400L);
         assertThat(outcome.findings().notAcknowledged()).isZero();
         assertThat(printed.text())
@@ -55,7 +55,8 @@ class FailoverTest {
                 RedisClusterClient client = ClusterClients.patient(cluster.addresses())) {
             ConsistencyChecker checker = new ConsistencyChecker(client, "counter", 1);
             checker.work(1);
-            cluster.when(command("GET").first(5)).dropConnection(Moment.BEFORE_REPLY); // as often as the client asks
+            // once for each attempt of the client
+            cluster.when(command("GET").first(5)).dropConnection(Moment.BEFORE_REPLY);
 
             assertThat(checker.settle()).isEqualTo(new ConsistencyChecker.Findings(1, 0, 0, 0));
         }

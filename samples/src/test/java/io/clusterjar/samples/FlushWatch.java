@@ -3,7 +3,7 @@ package io.clusterjar.samples;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** Prints to another stream and tells somebody after each flush. */
+/** A stream that runs a callback after each flush. */
 final class FlushWatch extends PrintStream {
     private final Runnable flushed;
 

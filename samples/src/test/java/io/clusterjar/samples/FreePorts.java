@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 
-/** Ports that nobody listens on, below those that the system hands out. */
+/** Finds free ports below the ephemeral range. */
 final class FreePorts {
     private static final int FIRST = 20_000;
     private static final int COUNT = 12_000;
 
     private FreePorts() {}
 
-    /** The first of {@code count} free ports in a row. */
+    /** Returns the first of {@code count} consecutive free ports. */
     static int consecutive(int count) {
-        // Another JVM that looks for ports at the same time begins elsewhere.
+        // Start at an offset derived from the PID, so that concurrent JVMs probe different ports.
         int begin = (int) (ProcessHandle.current().pid() * 31 % (COUNT - count));
         for (int port = FIRST + begin; port < FIRST + COUNT - count; port++) {
             if (areFree(port, count)) {
@@ -23,7 +23,6 @@ final class FreePorts {
         throw new IllegalStateException("no " + count + " ports in a row are free");
     }
 
-    /** Whether all of {@code count} ports from {@code first} on can be listened on. */
     static boolean areFree(int first, int count) {
         for (int port = first; port < first + count; port++) {
             try (ServerSocket socket = occupy(port)) {
@@ -37,7 +36,7 @@ final class FreePorts {
         return true;
     }
 
-    /** Takes a port until closed. */
+    /** Binds the port until the returned socket is closed. */
     static ServerSocket occupy(int port) throws IOException {
         return new ServerSocket(port, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
     }

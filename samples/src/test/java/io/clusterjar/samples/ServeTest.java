@@ -206,7 +206,7 @@ class ServeTest {
         assertThat(FreePorts.areFree(port, 1)).isTrue();
     }
 
-    /** {@code serve} on a thread of its own. */
+    /** Runs {@code serve} on a separate thread. */
     private static final class Served implements AutoCloseable {
         private final Printed out = new Printed();
         private final Printed err = new Printed();

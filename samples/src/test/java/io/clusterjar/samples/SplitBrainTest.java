@@ -16,22 +16,21 @@ class SplitBrainTest {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(15);
 
     /**
-     * Every node is asked at least once in half the node timeout, and may not have been asked since just before the
-     * cut.
+     * Every node is pinged at least once per half node timeout. The last ping may have been just before the partition.
      */
     private static final Duration ASKED_EVERY = NODE_TIMEOUT.dividedBy(2);
 
     private static final Duration SUSPECTED_AFTER_AT_MOST = NODE_TIMEOUT.plus(ASKED_EVERY);
 
-    /** Nodes look around ten times a second, and the story does as well: each may be late by one turn. */
+    /** The nodes and the sample both poll every 100 ms, so each can be one tick late. */
     private static final Duration TURNS = Duration.ofMillis(200);
 
-    /** A replica stands for election 500 ms to 1 s after its master is marked as failed. */
+    /** A replica starts its election 500 ms to 1 s after its master is marked as FAIL. */
     private static final Duration CANDIDATE_AFTER_AT_MOST = Duration.ofSeconds(1);
 
     private static final Duration MAX_LAG = Duration.ofSeconds(10);
 
-    /** Replicas acknowledge each second, masters judge each second, and both count whole seconds. */
+    /** Replicas acknowledge once per second, masters check the lag once per second, and both count whole seconds. */
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private SplitBrain.Outcome byDefault;

@@ -105,7 +105,7 @@ class SimulatedClientTest {
                 .hasMessageStartingWith("ERR value is not an integer");
     }
 
-    /** Nobody else is asked, although the first word after the command belongs to another node. */
+    /** The first argument of these commands is not the key, and hashes to a paused node. */
     @Test
     void shouldAskTheNodeThatHasTheKeyWhereverTheKeyStands() {
         client.set("lock", "me");
@@ -130,7 +130,7 @@ class SimulatedClientTest {
         to.execute("CLUSTER", "SETSLOT", String.valueOf(slot), "IMPORTING", from.id());
         from.execute("CLUSTER", "SETSLOT", String.valueOf(slot), "MIGRATING", to.id());
 
-        client.set("{k}new", "asked"); // not there yet: ASK
+        client.set("{k}new", "asked"); // the key does not exist yet: ASK
         assertThat(client.get("{k}new")).isEqualTo("asked");
 
         from.execute("DEL", "k");
@@ -168,7 +168,7 @@ class SimulatedClientTest {
         assertThat(client.get("k")).isNull();
     }
 
-    /** Connecting and a redirect have taken nearly all of its time; the next connection is made when it is up. */
+    /** The first connection and a redirect use most of the timeout. The second connection completes after it. */
     @Test
     void shouldSendNothingLaterWhenItSaidThatItReachedNobody() {
         ClusterNode other = cluster.masters().stream()
@@ -246,7 +246,7 @@ class SimulatedClientTest {
         assertThat(client.waitFor("k", 1, Duration.ofSeconds(5))).isEqualTo(1);
     }
 
-    /** Redis answers to a new connection that all replicas have what it wrote, which is nothing. */
+    /** On a connection that has written nothing, Redis' {@code WAIT} counts all replicas. */
     @Test
     void shouldNotSayThatReplicasHaveWhatWasWrittenOverALostConnection() {
         ClusterNode master = cluster.masterOf("k");
@@ -285,7 +285,7 @@ class SimulatedClientTest {
             ClusterNode old = redis.masterNamed("mymaster");
 
             Fault crash = old.crash();
-            redis.clock().advance(Duration.ofMillis(10)); // it hears of the end of its connection
+            redis.clock().advance(Duration.ofMillis(10)); // the client detects the closed connection
             assertThatThrownBy(() -> asking.set("k", "lost")).isInstanceOf(NotReachedException.class);
             redis.await().masterOf("mymaster").isNot(old);
             assertThat(asking.get("k")).isEqualTo("v");

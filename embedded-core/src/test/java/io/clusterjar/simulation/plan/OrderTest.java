@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What operators order, as faults of a plan. */
+/** Operator actions in fault plans: manual failover, configuration change, slot migration and node replacement. */
 class OrderTest {
     private static EmbeddedCluster cluster() {
         return EmbeddedCluster.builder()
@@ -127,7 +127,7 @@ class OrderTest {
         }
     }
 
-    /** Whether a key's time has come is for the master to tell. */
+    /** Only the master decides when a key expires. */
     @Test
     void shouldMoveKeysToTheReplicaAsWellWhenItsClockSaysThatTheyHaveExpired() {
         try (EmbeddedCluster cluster = cluster();
@@ -149,7 +149,7 @@ class OrderTest {
         }
     }
 
-    /** Nobody tells a replica that a slot is on the move. */
+    /** The migration state of a slot is not replicated. */
     @Test
     void shouldBringAllKeysTogetherWhenAMasterIsReplacedInBetween() {
         for (boolean ofSource : new boolean[] {true, false}) {
@@ -185,7 +185,7 @@ class OrderTest {
             assertThat(cluster.node(1).execute("CONFIG", "GET", "hz")).isEqualTo(List.of("hz", "100"));
             Fault pause = cluster.node(1).pause();
             setting.close();
-            assertThat(setting.isActive()).isTrue(); // it stands still and cannot be told
+            assertThat(setting.isActive()).isTrue(); // a paused node cannot execute CONFIG SET
             pause.close();
             cluster.clock().advance(Duration.ofSeconds(1));
 
@@ -238,8 +238,8 @@ class OrderTest {
     }
 
     /**
-     * As long as a node is down the lost one is not forgotten everywhere, and the new one may have become a master by
-     * then.
+     * The old node ID cannot be forgotten everywhere while another node is down. The replacement may be promoted in
+     * that time.
      */
     @Test
     void shouldBeDoneWhenTheNewMachineIsMadeAMasterMeanwhile() {
@@ -250,7 +250,7 @@ class OrderTest {
             wipe.close();
             cluster.await()
                     .until("joined", () -> node.isRunning() && node.master().isPresent());
-            cluster.clock().advance(Duration.ofSeconds(2)); // its master hears of it with the next ping
+            cluster.clock().advance(Duration.ofSeconds(2)); // its master learns of it from the next ping
 
             node.execute("CLUSTER", "FAILOVER");
             cluster.await().until("promoted", node::isMaster);

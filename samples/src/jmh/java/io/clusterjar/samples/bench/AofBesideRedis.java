@@ -9,12 +9,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What it costs to log every change, beside redis-server, and valkey-server when its path is given: SET with
- * {@code appendfsync} off, {@code everysec} and {@code always}, then how long a million keys take to be rewritten, and to
- * be loaded from the log. Each server is a process of its own with a directory of its own on the same disk; they take turns.
+ * Compares the cost of the AOF with redis-server, and with valkey-server if its path is given. Measures {@code SET}
+ * without an AOF and with {@code appendfsync} {@code everysec} and {@code always}, then the time to load and rewrite a
+ * million keys. Each server is a separate process with its own directory on the same disk. They are measured
+ * alternately.
  *
- * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.AofBesideRedis [keys]
- * [path of valkey-server]}
+ * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.AofBesideRedis [keys] [path of
+ * valkey-server]}
  */
 public final class AofBesideRedis {
     private static final int MILLION = 1_000_000;
@@ -23,7 +24,7 @@ public final class AofBesideRedis {
 
     private AofBesideRedis() {}
 
-    /** Prints the tables; takes some minutes. */
+    /** Prints the results. Takes several minutes. */
     public static void main(String[] args) throws IOException, InterruptedException {
         if (!RedisProcesses.isInstalled()) {
             return;
@@ -112,7 +113,7 @@ public final class AofBesideRedis {
         for (int round = 0; round <= ROUNDS; round++) {
             for (Map.Entry<String, RedisProcesses> server : servers.entrySet()) {
                 Result result = test.theirs(server.getValue(), ports.getOrDefault(server.getKey(), 0));
-                if (round > 0) { // the first one warms up
+                if (round > 0) { // round 0 is the warm-up
                     results.computeIfAbsent(server.getKey(), name -> new ArrayList<>())
                             .add(result);
                 }
@@ -123,7 +124,6 @@ public final class AofBesideRedis {
         System.out.println();
     }
 
-    /** Something that is done to a server. */
     private interface Deed {
         void to(int port) throws IOException, InterruptedException;
     }

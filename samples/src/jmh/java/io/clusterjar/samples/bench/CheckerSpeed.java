@@ -15,9 +15,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * How long checkers take for long histories: a million operations of registers, on one key, on a thousand and on a
- * hundred thousand, some of unknown outcome; the first time in a fresh JVM, and warm. In time of the thread, so that it
- * does not matter what else the machine does.
+ * Measures checkers on a million register operations, some with an unknown outcome, spread over 1, 1,000 and 100,000
+ * keys. The first round is cold and the others are warm. Reports thread CPU time, which does not depend on other load.
  */
 public final class CheckerSpeed {
     private static final int OPERATIONS = 1_000_000;
@@ -29,7 +28,7 @@ public final class CheckerSpeed {
 
     private CheckerSpeed() {}
 
-    /** Prints a line for each shape of history. */
+    /** Prints one line per history. */
     public static void main(String[] arguments) {
         for (int keys : new int[] {1, 1_000, 100_000}) {
             measure("register", new RegisterChecker(), history(OPERATIONS, keys));
@@ -51,8 +50,8 @@ public final class CheckerSpeed {
     }
 
     /**
-     * Clients one after the other in small steps of time, so that calls overlap; each takes effect at a moment within
-     * its call.
+     * Generates a linearizable history with overlapping calls. Each call takes effect between its invocation and its
+     * return.
      */
     private static History history(int count, int keys) {
         SplittableRandom random = new SplittableRandom(7);

@@ -14,8 +14,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * What a node with the Chronicle store does in the heap that this JVM was given: how fast values are written that go to
- * it, and read from there, what each of them takes, and how long the node takes to open, after an end in order and after a crash.
+ * Measures a node with Chronicle storage in this JVM's heap: write and read throughput, heap and disk use per value,
+ * and start-up time after a clean shutdown and after a crash.
  *
  * <p>{@code java -Xmx512m -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.ChronicleSpeed [values]
  * [bytes of each] [directory] [bytes on the heap]}, with the flags of docs/getting-started/edge.md.
@@ -29,7 +29,7 @@ public final class ChronicleSpeed {
 
     private ChronicleSpeed() {}
 
-    /** Prints the figures. */
+    /** Prints the results. */
     public static void main(String[] args) throws IOException, InterruptedException {
         int values = args.length > 0 ? Integer.parseInt(args[0]) : VALUES;
         int valueBytes = args.length > 1 ? Integer.parseInt(args[1]) : VALUE_BYTES;
@@ -89,7 +89,7 @@ public final class ChronicleSpeed {
                 Locale.ROOT, "and %.0f bytes on disk, including the AOF%n", size(directory) / (double) values);
     }
 
-    /** Reads at random; what is read must be what was written. */
+    /** Reads random keys, verifies their values and returns the reads per second. */
     private static double reads(EmbeddedRedis redis, int values, int valueBytes) {
         SplittableRandom random = new SplittableRandom(1);
         long beganNs = System.nanoTime();
@@ -116,11 +116,11 @@ public final class ChronicleSpeed {
                     redis.initialMaster().crash();
                 }
             }
-            UsedHeap.usedBytes(); // the garbage of the life before is not this one's
+            UsedHeap.usedBytes(); // collect the previous node's garbage before timing
             long beganNs = System.nanoTime();
             try (EmbeddedRedis redis = start(storage)) {
                 tookMs[i] = (System.nanoTime() - beganNs) / 1e6;
-                cpuMs[i] = LoopThreads.cpuNs() / 1e6; // the loop has done nothing else yet
+                cpuMs[i] = LoopThreads.cpuNs() / 1e6; // the loop has only loaded data so far
                 if (i == 0) {
                     reads(redis, values, valueBytes);
                 }

@@ -18,25 +18,25 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What tests do all the time with a cluster of three masters and three replicas. */
+/** Common test operations on a cluster with three masters and three replicas. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(1)
 @Warmup(iterations = 5, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class ClusterBenchmark {
-    /** A cluster that runs. */
+    /** A running cluster. */
     @State(Scope.Benchmark)
     public static class Running {
         private @Nullable EmbeddedCluster cluster;
 
-        /** Starts it. */
+        /** Starts the cluster. */
         @Setup(Level.Trial)
         public void start() {
             cluster = started();
         }
 
-        /** Ends it. */
+        /** Closes the cluster. */
         @TearDown(Level.Trial)
         public void close() {
             cluster().close();
@@ -55,21 +55,19 @@ public class ClusterBenchmark {
         return EmbeddedCluster.builder().masters(3).replicas(1).name("jmh").start();
     }
 
-    /** Starts a cluster that can be written to everywhere, and ends it. */
+    /** Starts a cluster in which all slots are writable, and closes it. */
     @Benchmark
     public void startAndClose() {
         started().close();
     }
 
-    /** Between two tests that broke nothing. */
+    /** Resets a cluster without faults, as between two tests. */
     @Benchmark
     public void reset(Running running) {
         running.cluster().reset();
     }
 
-    /**
-     * A master crashes, its replica takes over after 15 s of cluster time, the old one comes back, all is well again.
-     */
+    /** Crashes a master, waits for the failover (15 s node timeout), restarts the master and waits for convergence. */
     @Benchmark
     public ClusterNode failoverAndReturn(Running running) {
         EmbeddedCluster cluster = running.cluster();
@@ -81,7 +79,7 @@ public class ClusterBenchmark {
         return next;
     }
 
-    /** Nothing happens for twenty seconds but gossip. */
+    /** Advances an idle cluster, which only exchanges gossip. */
     @Benchmark
     public void advanceTwentySeconds(Running running) {
         running.cluster().clock().advance(Duration.ofSeconds(20));

@@ -6,11 +6,11 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** What a JVM that does nothing else needs: start six nodes, write once over TCP, end. Measured from outside. */
+/** Starts six nodes, writes one key over TCP and exits. The parent process measures the time. */
 public final class ColdStart {
     private ColdStart() {}
 
-    /** Starts, writes, and prints the server's answer. */
+    /** Prints the reply to the write. */
     public static void main(String[] args) throws IOException {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.builder().masters(3).replicas(1).name("cold").start()) {
@@ -18,12 +18,12 @@ public final class ColdStart {
         }
     }
 
-    /** Writes a key through a socket; the answer without its line end. */
+    /** Sets a key over a new connection and returns the reply line. */
     static String write(InetSocketAddress node, String key) throws IOException {
         return ask(node, "SET " + key + " v");
     }
 
-    /** Sends a line through a socket; the answer without its line end. */
+    /** Sends an inline command over a new connection and returns the reply line. */
     static String ask(InetSocketAddress node, String request) throws IOException {
         try (Socket socket = new Socket(node.getAddress(), node.getPort())) {
             socket.getOutputStream().write((request + "\r\n").getBytes(StandardCharsets.US_ASCII));

@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Commands from inside the JVM: the whole way through a node but the socket. */
+/** In-process commands, which take the full request path except for the socket. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -29,7 +29,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class CommandBenchmark {
     private static final int KEYS = 1 << 14;
 
-    /** What a test wants of single requests: nothing, something for other keys, or all of them written down. */
+    /** The request interception in use: none, a request fault on another key, or the journal. */
     @Param({"nothing", "planned", "journal"})
     public String watched = "nothing";
 
@@ -38,7 +38,7 @@ public class CommandBenchmark {
     private @Nullable LocalClient client;
     private int next;
 
-    /** Starts a cluster with some keys in it. */
+    /** Starts and populates the cluster. */
     @Setup(Level.Trial)
     public void start() {
         EmbeddedCluster started = EmbeddedCluster.builder().name("jmh").start();
@@ -56,7 +56,7 @@ public class CommandBenchmark {
         client = opened;
     }
 
-    /** Ends it. */
+    /** Closes the cluster. */
     @TearDown(Level.Trial)
     public void close() {
         if (client != null) {
@@ -86,7 +86,7 @@ public class CommandBenchmark {
         return client().get(key());
     }
 
-    /** Writes a key; its replica hears of it. */
+    /** Writes a key, including its replication. */
     @Benchmark
     public void set() {
         client().set(key(), "value");

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Speed and size as one table, with a real redis-server measured in turn where one is installed. On a busy machine
- * believe the ratios and the CPU time, not the rates. {@link FamiliesBesideRedis} goes through all families of
- * commands, {@link MemoryBesideRedis} says what keys and elements take.
+ * Prints one table of speed and memory use, and compares with redis-server if it is installed. On a busy machine, rely
+ * on the ratios and CPU times, not the rates. {@link FamiliesBesideRedis} covers all command families, and
+ * {@link MemoryBesideRedis} the memory per key and element.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.CompareWithRedis}
  */
@@ -35,7 +35,7 @@ public final class CompareWithRedis {
         this.withRedis = withRedis;
     }
 
-    /** Measures everything, which takes about two minutes. */
+    /** Prints the results. Takes about two minutes. */
     public static void main(String[] args) throws IOException, InterruptedException {
         boolean installed = RedisProcesses.isInstalled();
         if (!installed) {
@@ -199,7 +199,6 @@ public final class CompareWithRedis {
         }
     }
 
-    // ---- redis-benchmark
 
     private void benchmark(int pipeline, int requests) throws IOException, InterruptedException {
         try (EmbeddedRedis ours = EmbeddedRedis.builder().name("bench").start();
@@ -209,7 +208,7 @@ public final class CompareWithRedis {
             List<RedisBenchmark> tests = List.of(
                     new RedisBenchmark("set", pipeline, requests), new RedisBenchmark("get", pipeline, requests));
             for (RedisBenchmark test : tests) {
-                test.ours(ours.port()); // compiles
+                test.ours(ours.port()); // JIT warm-up
             }
             for (RedisBenchmark test : tests) {
                 List<Result> own = new ArrayList<>();
@@ -233,7 +232,6 @@ public final class CompareWithRedis {
                 Result.median(results, Result::rate) / 1e3, Result.median(results, Result::cpuUs));
     }
 
-    // ---- small things
 
     private static double median(double[] values, int from) {
         double[] sorted = Arrays.copyOfRange(values, from, values.length);

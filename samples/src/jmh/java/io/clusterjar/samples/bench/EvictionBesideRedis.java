@@ -12,9 +12,8 @@ import java.util.Locale;
 import java.util.Random;
 
 /**
- * How good a cache a full node is, beside redis-server: both have room for as many keys, and get the same requests. One
- * key in five is asked for four times in five; what is missing is stored. The more hits, the better the keys were chosen that
- * had to go.
+ * Compares the cache hit rate under eviction with redis-server. Both servers have memory for the same number of keys
+ * and get the same requests. Four in five requests go to a hot fifth of the keys, and each miss is followed by a write.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.EvictionBesideRedis}
  */
@@ -27,7 +26,7 @@ public final class EvictionBesideRedis {
 
     private EvictionBesideRedis() {}
 
-    /** Prints the table; takes two minutes. */
+    /** Prints the results. Takes two minutes. */
     public static void main(String[] args) throws IOException, InterruptedException {
         if (!RedisProcesses.isInstalled()) {
             return;
@@ -115,7 +114,7 @@ public final class EvictionBesideRedis {
         out.write(request.toString().getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Reads a reply; whether it is no null. */
+    /** Reads a reply and returns true if it is not null. */
     private static boolean isFound(InputStream in) throws IOException {
         int type = in.read();
         StringBuilder line = new StringBuilder();

@@ -9,19 +9,18 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The tests that redis-benchmark has, one for each family of commands: requests a second of ours and of a real
- * redis-server, asked in turn, and the CPU time that a request costs the server. On a busy machine believe the ratios,
- * which are medians of several rounds.
+ * Runs redis-benchmark's built-in tests alternately against an embedded node and redis-server. Reports requests per
+ * second and server CPU time per request. On a busy machine, rely on the ratios, which are medians of several rounds.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.FamiliesBesideRedis [scale]
- * [tests]}, where the scale multiplies the number of requests and tests are redis-benchmark's names with commas
- * between.
+ * [tests]}, where {@code scale} multiplies the number of requests and {@code tests} is a comma-separated list of
+ * redis-benchmark test names.
  */
 public final class FamiliesBesideRedis {
     private static final String TESTS =
             "ping_mbulk,set,get,incr,mset,lpush,rpush,lpop,rpop,lrange_100,lrange_300,lrange_500,"
                     + "lrange_600,sadd,spop,hset,zadd,zpopmin";
-    /** These reply with hundreds of elements: a fifth of the requests will do. */
+    /** These tests return hundreds of elements, so they send a fifth of the requests. */
     private static final String LONG_TESTS = "lrange";
 
     private static final int LONG_TESTS_PART = 5;
@@ -40,7 +39,7 @@ public final class FamiliesBesideRedis {
         this.tests = tests;
     }
 
-    /** Prints the table; takes two minutes or three. */
+    /** Prints the results. Takes two to three minutes. */
     public static void main(String[] args) throws IOException, InterruptedException {
         if (!RedisProcesses.isInstalled()) {
             return;

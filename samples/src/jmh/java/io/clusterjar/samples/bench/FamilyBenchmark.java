@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A command of each family from inside the JVM, on values of a thousand elements: nanoseconds without a socket. */
+/** One in-process command of each family, on values with about a thousand elements. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -34,7 +34,7 @@ public class FamilyBenchmark {
     private @Nullable LocalClient client;
     private int next;
 
-    /** What is asked for, {@code %} standing for one element after the other, {@code #} for its number. */
+    /** The command. {@code %} is replaced by the next element, and {@code #} by its index. */
     @Param({
         "PING",
         "SET %",
@@ -63,7 +63,7 @@ public class FamilyBenchmark {
 
     private String[] words = {};
 
-    /** Starts a node with some values in it. */
+    /** Starts and populates the node. */
     @Setup(Level.Trial)
     public void start() {
         EmbeddedRedis started = EmbeddedRedis.builder().name("jmh").start();
@@ -84,7 +84,7 @@ public class FamilyBenchmark {
         client = opened;
     }
 
-    /** Ends it. */
+    /** Closes the node. */
     @TearDown(Level.Trial)
     public void close() {
         if (client != null) {
@@ -95,7 +95,7 @@ public class FamilyBenchmark {
         }
     }
 
-    /** One command. */
+    /** Executes one command. */
     @Benchmark
     public @Nullable Object run() {
         LocalClient opened = client;

@@ -16,10 +16,9 @@ import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
 
 /**
- * How long anything stands still in a node with many keys that is written to all the time: collections of the JVM,
- * commands, and emptying it. In the default collector, which tells its pauses in whole milliseconds. What a command takes
- * by the clock may be the machine's doing; so the same is done once more by a client that tells for how long the node's
- * threads have had a processor for each command, and for what the node does between two.
+ * Measures the longest pauses of a node with many keys under constant writes: garbage collections, commands and
+ * {@code FLUSHALL}. Uses the default collector, which reports whole milliseconds. Wall-clock times include scheduling
+ * delays, so a second pass measures the CPU time of each command, including the node's work between commands.
  *
  * <p>{@code java -Xmx3g -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.LongestPause [keys]
  * [requests]}
@@ -31,7 +30,7 @@ public final class LongestPause {
 
     private LongestPause() {}
 
-    /** Prints the figures; takes two minutes. */
+    /** Prints the results. Takes two minutes. */
     public static void main(String[] args) throws Exception {
         int keys = args.length > 0 ? Integer.parseInt(args[0]) : KEYS;
         int requests = args.length > 1 ? Integer.parseInt(args[1]) : REQUESTS;
@@ -87,7 +86,10 @@ public final class LongestPause {
         }
     }
 
-    /** A node and its only client, whose thread does much of what it asks for itself. */
+    /**
+     * Measures the CPU time of both the event loop and the caller, because in-process commands often run on the
+     * caller's thread.
+     */
     private static final class Turns implements AutoCloseable {
         private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         private final EmbeddedRedis redis = EmbeddedRedis.builder().start();

@@ -5,13 +5,12 @@ import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.List;
 
-/** The threads that nodes of ours run on. */
+/** The threads of the embedded nodes in this JVM. */
 final class LoopThreads {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private LoopThreads() {}
 
-    /** Those that live. */
     static List<Thread> all() {
         Thread[] all = new Thread[Thread.activeCount() + 64];
         int count = Thread.enumerate(all);
@@ -20,7 +19,7 @@ final class LoopThreads {
                 .toList();
     }
 
-    /** CPU time that they have used. */
+    /** Returns their total CPU time. */
     static long cpuNs() {
         return all().stream()
                 .mapToLong(thread -> THREADS.getThreadCpuTime(thread.getId()))

@@ -9,19 +9,17 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a request costs when there are a million keys, fields or members: microseconds of CPU of the server's process,
- * and thousands of requests a second. Ours is a JVM of its own with the default collector and heap; beside it are redis-server, and
- * valkey-server when its path is given. Each test first fills what it reads; then the servers take turns.
+ * Measures server CPU time per request and throughput with a million keys, fields or members. The embedded node runs in
+ * a separate JVM with the default collector and heap. It is compared with redis-server, and with valkey-server if its
+ * path is given. Each test populates its data, then measures the servers alternately.
  *
- * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.ManyKeysBesideRedis [keys]
- * [path of valkey-server] [pipeline] [test]}, the last two to measure with only that many requests at a time, and only
- * that test
+ * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.ManyKeysBesideRedis [keys] [path
+ * of valkey-server] [pipeline] [test]}, where the last two arguments select one pipeline depth and one test.
  */
 public final class ManyKeysBesideRedis {
     private static final int MILLION = 1_000_000;
     private static final int ROUNDS = 3;
     private static final int ALONE = 100_000;
-    /** How many requests at a time fill what is read. */
     private static final int FILLING = 16;
 
     private static final Map<String, List<String>> TESTS = tests();
@@ -38,7 +36,7 @@ public final class ManyKeysBesideRedis {
         return tests;
     }
 
-    /** Prints the table; takes some minutes. */
+    /** Prints the results. Takes several minutes. */
     public static void main(String[] args) throws IOException, InterruptedException {
         if (!RedisProcesses.isInstalled()) {
             return;

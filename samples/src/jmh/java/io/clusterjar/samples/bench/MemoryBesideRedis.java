@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.function.IntFunction;
 
 /**
- * Bytes that a key or an element takes, beside what a real redis-server says of itself ({@code used_memory}) with the
- * same data. Ours is what the heap grew by, all garbage collected; so believe it to a few bytes an element.
+ * Compares the bytes per key or element with {@code used_memory} of redis-server. For the embedded node it measures
+ * heap growth after garbage collection, which is accurate to a few bytes per element.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.MemoryBesideRedis}
  */
@@ -25,7 +25,7 @@ public final class MemoryBesideRedis {
 
     private MemoryBesideRedis() {}
 
-    /** What is measured: a number of requests, each of which adds a key or an element. */
+    /** A data set, built by requests that each add one key or element. */
     private enum Data {
         STRINGS("1 M strings, keys of 16, values of 20 bytes", MILLION, i -> words("SET", key(i), value(i))),
         COUNTERS("1 M counters, keys of 16 bytes", MILLION, i -> words("SET", key(i), "" + (MILLION + i))),
@@ -57,7 +57,7 @@ public final class MemoryBesideRedis {
         }
     }
 
-    /** Prints the table; takes a minute. */
+    /** Prints the results. Takes a minute. */
     public static void main(String[] args) throws IOException, InterruptedException {
         boolean installed = RedisProcesses.isInstalled();
         System.out.printf(

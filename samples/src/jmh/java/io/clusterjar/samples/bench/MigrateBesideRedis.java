@@ -13,23 +13,22 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How fast {@code MIGRATE} moves a million keys of mixed types from one node to another, beside two processes of
- * redis-server that do the same: half of the keys are strings, the others hashes, lists, sets, sorted sets and streams of a
- * few elements. Each node is a process of its own.
+ * Compares the rate at which {@code MIGRATE} moves a million keys with redis-server. Half of the keys are strings; the
+ * others are small hashes, lists, sets, sorted sets and streams. Each node is a separate process.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.MigrateBesideRedis [keys]}
  */
 public final class MigrateBesideRedis {
     private static final int KEYS = 1_000_000;
     private static final int PIPELINE = 500;
-    /** What redis-cli sends in one command by default, and what one sends who is in a hurry. */
+    /** The default batch size of redis-cli, and a larger one. */
     private static final int[] KEYS_AT_ONCE = {10, 100};
 
     private static final int KINDS = 10;
 
     private MigrateBesideRedis() {}
 
-    /** Prints the table; takes a minute or two. */
+    /** Prints the results. Takes one to two minutes. */
     public static void main(String[] args) throws IOException, InterruptedException {
         if (!RedisProcesses.isInstalled()) {
             return;
@@ -95,7 +94,7 @@ public final class MigrateBesideRedis {
         };
     }
 
-    /** Speaks RESP2 with one node, whose replies here are single lines or short texts. */
+    /** A minimal RESP2 client for single-line replies and short bulk strings. */
     private static final class Connection implements AutoCloseable {
         private final Socket socket;
         private final OutputStream out;

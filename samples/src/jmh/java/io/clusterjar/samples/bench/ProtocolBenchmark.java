@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The wire: requests read, replies written; nanoseconds each. */
+/** RESP parsing and encoding, in nanoseconds per request or reply. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -34,7 +34,7 @@ public class ProtocolBenchmark {
     private final RequestParser parser = new RequestParser();
     private final RespWriter writer = new RespWriter();
 
-    /** Sixteen pipelined requests. */
+    /** Parses 16 pipelined requests. */
     @Benchmark
     @OperationsPerInvocation(PIPELINE)
     public int parse() throws ProtocolError {
@@ -47,7 +47,7 @@ public class ProtocolBenchmark {
         return words;
     }
 
-    /** Sixteen replies. */
+    /** Encodes 16 replies. */
     @Benchmark
     @OperationsPerInvocation(PIPELINE)
     public int encode() {

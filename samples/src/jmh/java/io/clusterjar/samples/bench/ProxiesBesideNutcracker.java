@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Our twemproxy beside a real nutcracker, both before the same two redis-servers, in turn.
+ * Compares the twemproxy emulation with nutcracker. Both use the same two redis-server processes and are measured
+ * alternately.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.ProxiesBesideNutcracker}
  */
@@ -21,7 +22,7 @@ public final class ProxiesBesideNutcracker {
 
     private ProxiesBesideNutcracker() {}
 
-    /** Measures everything, which takes about a minute. */
+    /** Prints the results. Takes about a minute. */
     public static void main(String[] args) throws IOException, InterruptedException {
         if (!RedisProcesses.isInstalled()) {
             return;

@@ -9,16 +9,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One of redis-benchmark's tests, or a request of any kind, played with fifty connections.
+ * A redis-benchmark run with 50 connections.
  *
- * @param test its name, as after {@code -t} where it is one of the tool's own
- * @param request the words of a request of one's own, {@code __rand_int__} for a number; empty for the tool's tests
- * @param pipeline how many requests a connection sends at a time
- * @param requests how many there are in all
- * @param options further words of the tool's command line
+ * @param test the test name, as for {@code -t} if it is built in
+ * @param request the arguments of a custom command, with {@code __rand_int__} for a random number; empty for a built-in
+ *     test
+ * @param pipeline the pipeline depth
+ * @param requests the total number of requests
+ * @param options additional command-line options
  */
 record RedisBenchmark(String test, List<String> request, int pipeline, int requests, List<String> options) {
-    /** How it is called, for the head of a table. */
+    /** The prefix of a table heading. */
     static final String TITLE = "redis-benchmark -c 50 -P ";
 
     private static final Pattern RATE = Pattern.compile("([0-9.]+) requests per second");
@@ -32,19 +33,18 @@ record RedisBenchmark(String test, List<String> request, int pipeline, int reque
     }
 
     /**
-     * How it went once.
+     * The result of one run.
      *
-     * @param rate requests a second
-     * @param cpuUs microseconds of the server's CPU for each
+     * @param rate requests per second
+     * @param cpuUs server CPU time per request, in microseconds
      */
     record Result(double rate, double cpuUs) {
-        /** The median of something of several results. */
         static double median(List<Result> results, ToDoubleFunction<Result> what) {
             double[] sorted = results.stream().mapToDouble(what).sorted().toArray();
             return sorted[sorted.length / 2];
         }
 
-        /** The median of the ratios of something of results that were had in turn. */
+        /** Returns the median of the pairwise ratios of two series that were measured alternately. */
         static double ratio(List<Result> results, List<Result> others, ToDoubleFunction<Result> what) {
             double[] ratios = new double[results.size()];
             Arrays.setAll(ratios, i -> what.applyAsDouble(results.get(i)) / what.applyAsDouble(others.get(i)));
@@ -53,21 +53,23 @@ record RedisBenchmark(String test, List<String> request, int pipeline, int reque
         }
     }
 
-    /** Plays it against the nodes of ours, one of which listens on {@code port}. */
+    /** Runs against an embedded node, and measures the CPU time of all node threads in this JVM. */
     Result ours(int port) throws IOException, InterruptedException {
         long beforeNs = LoopThreads.cpuNs();
         double rate = rate(port);
         return new Result(rate, (LoopThreads.cpuNs() - beforeNs) / 1e3 / requests);
     }
 
-    /** Plays it against the real server on {@code port}. */
+    /** Runs against a server process. */
     Result theirs(RedisProcesses redis, int port) throws IOException, InterruptedException {
         long beforeNs = redis.cpuNs();
         double rate = rate(port);
         return new Result(rate, (redis.cpuNs() - beforeNs) / 1e3 / requests);
     }
 
-    /** The rate of the last test that the tool tells of; it fills a list first where one is read. */
+    /**
+     * Returns the last rate in the output, because redis-benchmark first reports an LPUSH test before it reads a list.
+     */
     private double rate(int port) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("redis-benchmark", "-p", "" + port, "-c", "50", "-q"));
         command.addAll(List.of("-P", "" + pipeline, "-n", "" + requests, "-r", "100000"));

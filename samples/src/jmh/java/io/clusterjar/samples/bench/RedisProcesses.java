@@ -15,8 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Processes of the real thing to compare with, on loopback, without persistence. Closing ends them and removes their
- * files.
+ * Server processes for comparisons, on loopback and without persistence. Closing kills them and deletes their files.
  */
 final class RedisProcesses implements AutoCloseable {
     private static final long GIVE_UP_NS = 60_000_000_000L;
@@ -29,7 +28,7 @@ final class RedisProcesses implements AutoCloseable {
         directory = Files.createTempDirectory("redis");
     }
 
-    /** Whether redis-server, redis-cli and redis-benchmark can be called. */
+    /** Returns true if redis-server, redis-cli and redis-benchmark are on the PATH. */
     static boolean isInstalled() throws IOException, InterruptedException {
         for (String tool : List.of("redis-server", "redis-cli", "redis-benchmark")) {
             try {
@@ -42,10 +41,10 @@ final class RedisProcesses implements AutoCloseable {
         return true;
     }
 
-    /** Starts one server, with further words of its command line; its port. */
+    /** Starts redis-server with additional options and returns its port. */
     int start(boolean clustered, String... options) throws IOException, InterruptedException {
         int port = freePort();
-        Path home = Files.createTempDirectory(directory, "port-" + port + "-"); // a port may come again
+        Path home = Files.createTempDirectory(directory, "port-" + port + "-"); // a port number may be reused
         List<String> command = new ArrayList<>(List.of("redis-server", "--port", "" + port, "--bind", "127.0.0.1"));
         command.addAll(List.of("--save", "", "--appendonly", "no", "--dir", home.toString()));
         if (clustered) {
@@ -60,7 +59,7 @@ final class RedisProcesses implements AutoCloseable {
         return port;
     }
 
-    /** Starts one server of the binary on the PATH, or at that path, with further words of its command line; its port. */
+    /** Starts the given server binary with additional options and returns its port. */
     int start(String binary, String... options) throws IOException, InterruptedException {
         int port = freePort();
         List<String> command = new ArrayList<>(List.of(binary, "--port", "" + port, "--bind", "127.0.0.1"));
@@ -69,12 +68,14 @@ final class RedisProcesses implements AutoCloseable {
         return start(port, command);
     }
 
-    /** Starts one node of ours in a JVM that is told nothing else, with further words of {@code serve}; its port. */
+    /**
+     * Starts an embedded node in a new JVM without flags, with additional {@code serve} options, and returns its port.
+     */
     int startOurs(String... options) throws IOException, InterruptedException {
         int port = freePort();
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(path -> Path.of(path).toAbsolutePath().toString()) // it does not begin in this directory
+                .map(path -> Path.of(path).toAbsolutePath().toString()) // the process has another working directory
                 .collect(Collectors.joining(File.pathSeparator));
         String main = io.clusterjar.samples.Main.class.getName();
         List<String> command =
@@ -83,14 +84,14 @@ final class RedisProcesses implements AutoCloseable {
         return start(port, command);
     }
 
-    /** Starts a nutcracker with that {@code nutcracker.yml}, which says that it listens on {@code port}. */
+    /** Starts nutcracker with the given configuration, which must listen on {@code port}. */
     void startNutcracker(int port, String yaml) throws IOException {
         Path file = Files.writeString(directory.resolve("nutcracker-" + port + ".yml"), yaml);
         start(port, List.of("nutcracker", "-c", file.toString(), "-s", "" + freePort()));
     }
 
     private int start(int port, List<String> command) throws IOException {
-        Path home = Files.createTempDirectory(directory, "port-" + port + "-"); // a port may come again
+        Path home = Files.createTempDirectory(directory, "port-" + port + "-"); // a port number may be reused
         processes.add(new ProcessBuilder(command)
                 .directory(home.toFile())
                 .redirectErrorStream(true)
@@ -100,14 +101,16 @@ final class RedisProcesses implements AutoCloseable {
         return port;
     }
 
-    /** Waits until all answer. */
+    /** Waits until every server replies to {@code PING}. */
     void awaitPongs() throws IOException, InterruptedException {
         for (int port : ports) {
             awaitAnswer(port, "+PONG", "PING");
         }
     }
 
-    /** Joins six servers, three masters with a replica each, and waits until all say that all is well. */
+    /**
+     * Forms a cluster of three masters and three replicas, and waits until all nodes report {@code cluster_state:ok}.
+     */
     void join() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("redis-cli", "--cluster", "create"));
         ports.forEach(port -> command.add("127.0.0.1:" + port));
@@ -136,7 +139,7 @@ final class RedisProcesses implements AutoCloseable {
         throw new IllegalStateException("Timed out waiting for port " + port + " to reply with " + wanted);
     }
 
-    /** CPU time that all have used. */
+    /** Returns the total CPU time of the processes. */
     long cpuNs() {
         return processes.stream()
                 .mapToLong(process ->
@@ -144,7 +147,7 @@ final class RedisProcesses implements AutoCloseable {
                 .sum();
     }
 
-    /** What all and their children have in memory that they share with nobody, or a part of what they share. */
+    /** Returns the proportional set size (PSS) of the processes and their children. */
     long memoryKb() {
         return processes.stream()
                 .flatMap(process -> Stream.concat(Stream.of(process.toHandle()), process.descendants()))
@@ -162,7 +165,7 @@ final class RedisProcesses implements AutoCloseable {
         }
     }
 
-    /** Runs a tool to its end; what it printed. */
+    /** Runs a command to completion and returns its output. */
     static String run(String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
@@ -176,7 +179,7 @@ final class RedisProcesses implements AutoCloseable {
         return output;
     }
 
-    /** A port that is free, as is the one that a cluster's bus would take. */
+    /** Returns a free port whose cluster bus port is also free. */
     static int freePort() throws IOException {
         while (true) {
             try (ServerSocket probe = new ServerSocket(0)) {
@@ -187,7 +190,7 @@ final class RedisProcesses implements AutoCloseable {
                     return bus.getLocalPort() - Address.BUS_PORT_OFFSET;
                 }
             } catch (java.net.BindException e) {
-                Thread.onSpinWait(); // the bus port is taken: another one
+                Thread.onSpinWait(); // the bus port is in use; try another port
             }
         }
     }

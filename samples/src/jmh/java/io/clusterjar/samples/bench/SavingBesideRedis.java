@@ -15,13 +15,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What it costs to keep many keys: how long {@code BGSAVE} takes, how long clients wait meanwhile and how much memory it
- * needs; how long the file takes to load, and a full synchronisation from request to the first command of the stream. Ours is a
- * JVM of its own with the default collector and heap; beside it are redis-server, and valkey-server when its path is
- * given. All write to the same disk.
+ * Measures snapshots of many keys: the duration of {@code BGSAVE}, client latency and extra memory during it, the load
+ * time, and a full resync until the link is up. The embedded node runs in a separate JVM with the default collector and
+ * heap. It is compared with redis-server, and with valkey-server if its path is given. All use the same disk.
  *
- * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.SavingBesideRedis [keys]
- * [path of valkey-server]}
+ * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.SavingBesideRedis [keys] [path
+ * of valkey-server]}
  */
 public final class SavingBesideRedis {
     private static final int MILLION = 1_000_000;
@@ -29,7 +28,7 @@ public final class SavingBesideRedis {
 
     private SavingBesideRedis() {}
 
-    /** Prints the table; takes a minute. */
+    /** Prints the results. Takes a minute. */
     public static void main(String[] args) throws IOException, InterruptedException {
         int keys = args.length > 0 ? Integer.parseInt(args[0]) : MILLION;
         List<String> binaries = new ArrayList<>(List.of("clusterjar", "redis-server"));
@@ -109,7 +108,6 @@ public final class SavingBesideRedis {
         }
     }
 
-    /** Something that asks a server. */
     @FunctionalInterface
     private interface Step {
         void run() throws IOException;
@@ -121,7 +119,7 @@ public final class SavingBesideRedis {
         return (System.nanoTime() - beganNs) / 1e6;
     }
 
-    /** The longest that another client, who writes one key after the other, waits for a reply meanwhile. */
+    /** Returns the maximum latency of another client that writes continuously while {@code step} runs. */
     private static long longestWait(int port, Step step) throws IOException, InterruptedException {
         AtomicBoolean over = new AtomicBoolean();
         AtomicLong longestNs = new AtomicLong();
@@ -143,7 +141,7 @@ public final class SavingBesideRedis {
         return longestNs.get();
     }
 
-    /** What the servers and their children take at most, beyond what they took before. */
+    /** Samples the peak memory growth of the servers and their child processes. */
     private static final class MemoryWatch {
         private final RedisProcesses servers;
         private final AtomicBoolean over = new AtomicBoolean();
@@ -172,7 +170,7 @@ public final class SavingBesideRedis {
         }
     }
 
-    /** A connection by inline commands. */
+    /** A minimal client that sends inline commands. */
     private static final class Client implements AutoCloseable {
         private final Socket socket;
         private final OutputStream out;
@@ -185,7 +183,7 @@ public final class SavingBesideRedis {
             in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
         }
 
-        /** The reply's line, or its text. */
+        /** Returns the reply line, or the content of a bulk string. */
         String call(String line) throws IOException {
             out.write((line + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
             String head = in.readLine();

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Scripts by EVALSHA: requests a second of ours and of a real redis-server, asked in turn, and the CPU time that a
- * request costs the server; the loop also beside the real Lua, and the first script of a JVM. On a busy machine believe
- * the ratios, which are medians of several rounds.
+ * Runs {@code EVALSHA} alternately against an embedded node and redis-server, and reports requests per second and
+ * server CPU time per request. Also compares a loop with lua5.1, and times the first script of a JVM. On a busy
+ * machine, rely on the ratios, which are medians of several rounds.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.ScriptsBesideRedis [scale]},
- * where the scale multiplies the number of requests.
+ * where {@code scale} multiplies the number of requests.
  */
 public final class ScriptsBesideRedis {
     private static final int ROUNDS = 7;
@@ -24,14 +24,14 @@ public final class ScriptsBesideRedis {
     private static final int PIPELINE = 16;
     private static final int LUA_LOOPS = 3000;
 
-    /** What is played, and how often where requests are sent one by one; with a pipeline, five times as often. */
+    /** A script and its number of requests without pipelining. Pipelined runs send five times as many. */
     private enum Sample {
-        /** A lock is taken, and released by who holds it: get, compare, del. */
+        /** Acquires a lock, and releases it with a compare-and-delete. */
         LOCK(
                 20_000,
                 "redis.call('set',KEYS[1],ARGV[1],'PX',30000) "
                         + "if redis.call('get',KEYS[1])==ARGV[1] then return redis.call('del',KEYS[1]) else return 0 end"),
-        /** A limiter that fills up with time. */
+        /** A token-bucket rate limiter. */
         TOKEN_BUCKET(20_000, """
                 local bucket = redis.call('hmget', KEYS[1], 'tokens', 'at')
                 local now = tonumber(ARGV[1])
@@ -69,7 +69,7 @@ public final class ScriptsBesideRedis {
         this.scale = scale;
     }
 
-    /** Prints the table; takes a minute. */
+    /** Prints the results. Takes a minute. */
     public static void main(String[] args) throws IOException, InterruptedException {
         coldScript();
         if (!RedisProcesses.isInstalled()) {
@@ -136,7 +136,7 @@ public final class ScriptsBesideRedis {
                 .strip();
     }
 
-    /** What the loop takes, compared with the real Lua without a server, if that is installed. */
+    /** Compares the loop's time with the standalone lua5.1 interpreter, if it is installed. */
     private static String besideLua(double ownUs) throws IOException, InterruptedException {
         String program = "local f = function() " + Sample.LOOP.source + " end local c = os.clock() for i = 1, "
                 + LUA_LOOPS + " do f() end print((os.clock() - c) * 1e6 / " + LUA_LOOPS + ")";

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How fast virtual time passes. Prints a line for each figure: what it is by the wall clock, and how much of a core it
- * cost, which tells more on a machine that others use as well. Arguments name what to measure:
- * {@code start idle commands failover seeds large}; all but {@code large} without any.
+ * Measures the speed of virtual time. Reports wall-clock time and CPU time; the latter is more reliable on a shared
+ * machine. The arguments select from {@code start idle commands failover seeds large}. The default is all except
+ * {@code large}.
  */
 public final class SimulationSpeed {
     private static final int WARM_UPS = 4;
@@ -35,7 +35,7 @@ public final class SimulationSpeed {
 
     private SimulationSpeed() {}
 
-    /** Measures. */
+    /** Prints one line per result. */
     public static void main(String[] args) {
         Set<String> wanted = args.length == 0 ? Set.of("start", "idle", "commands", "failover", "seeds") : Set.of(args);
         if (wanted.contains("start")) {
@@ -62,7 +62,7 @@ public final class SimulationSpeed {
         return EmbeddedCluster.builder().masters(3).replicas(1);
     }
 
-    /** Wall and processor time since it was made. */
+    /** Measures wall-clock and CPU time from its creation. */
     private static final class Watch {
         private final OperatingSystemMXBean machine =
                 (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
@@ -77,12 +77,12 @@ public final class SimulationSpeed {
             return (machine.getProcessCpuTime() - processorNs) / 1e6;
         }
 
-        /** One of {@code count} things took so long. */
+        /** Prints the average time of {@code count} operations. */
         void each(String what, long count) {
             print("%-44s %9.3f ms each, %9.3f ms of CPU", what, wallMs() / count, processorMs() / count);
         }
 
-        /** {@code seconds} of virtual time took so long. */
+        /** Prints the virtual seconds per wall-clock second and per CPU second. */
         void perSecond(String what, long seconds) {
             print(
                     "%-44s %9.0f virtual s per second, %7.0f per CPU second",
@@ -151,10 +151,7 @@ public final class SimulationSpeed {
         }
     }
 
-    /**
-     * The master of a key is cut off together with a client that goes on writing, until the others have replaced it;
-     * then all heals.
-     */
+    /** Isolates a master together with a writing client until the failover completes, then heals the partition. */
     private static void seeds() {
         Simulation splitBrain = Simulation.of(sixNodes().nodeTimeout(Duration.ofSeconds(5)))
                 .faults(FaultPlan.parse("@1000+15000 cut master(cart) rest"))
@@ -183,7 +180,7 @@ public final class SimulationSpeed {
 
     private static void next(Run run, SimulatedClient client, String name, int count) {
         if (!run.isOver()) {
-            // Whether it is told yes, no or nothing: the next one comes.
+            // Send the next write regardless of this one's outcome.
             CompletableFuture<?> unused = client.executeAsync("SET", "cart", name + count);
             run.schedule(Duration.ofMillis(200), () -> next(run, client, name, count + 1));
         }

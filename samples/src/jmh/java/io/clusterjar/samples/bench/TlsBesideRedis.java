@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What TLS costs, beside a real redis-server with the same certificates: redis-benchmark by TLS, and a start in a warm
- * JVM.
+ * Compares TLS throughput with a redis-server that uses the same certificates, and measures what TLS adds to start-up
+ * in a warm JVM.
  *
  * <p>{@code java -cp samples/target/clusterjar-samples.jar io.clusterjar.samples.bench.TlsBesideRedis}
  */
@@ -21,7 +21,7 @@ public final class TlsBesideRedis {
 
     private TlsBesideRedis() {}
 
-    /** Measures everything, which takes about a minute. */
+    /** Prints the results. Takes about a minute. */
     public static void main(String[] args) throws IOException, InterruptedException {
         System.out.printf(Locale.ROOT, "%-38s %-28s %-28s %s%n", "benchmark", "clusterjar", "redis-server", "ratio");
         if (RedisProcesses.isInstalled()) {
@@ -54,7 +54,7 @@ public final class TlsBesideRedis {
             List<String> options = List.of("--tls", "--cacert", ca, "--cert", certificate, "--key", key);
             for (String name : List.of("set", "get")) {
                 RedisBenchmark test = new RedisBenchmark(name, List.of(), pipeline, requests, options);
-                test.ours(ours.port()); // compiles
+                test.ours(ours.port()); // JIT warm-up
                 List<Result> own = new ArrayList<>();
                 List<Result> real = new ArrayList<>();
                 for (int i = 0; i < ROUNDS; i++) {
@@ -80,7 +80,7 @@ public final class TlsBesideRedis {
                 Result.median(results, Result::cpuUs));
     }
 
-    /** The median of the later half of the starts. */
+    /** Returns the median start-up time, ignoring the first half of the starts as warm-up. */
     private static double start(boolean tls) {
         List<Double> waits = new ArrayList<>();
         for (int i = 0; i < STARTS; i++) {

@@ -5,14 +5,14 @@ import java.lang.ref.PhantomReference;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 
-/** What this JVM's heap holds. */
+/** Measures the live heap of this JVM. */
 final class UsedHeap {
     private static final int MAX_COLLECTIONS = 10;
     private static final long GIVE_UP_MS = 60_000;
 
     private UsedHeap() {}
 
-    /** Bytes in use when there is no more garbage to collect. */
+    /** Collects garbage until the heap stops shrinking, and returns the bytes in use. */
     static long usedBytes() throws InterruptedException {
         long least = Long.MAX_VALUE;
         for (int i = 0; i < MAX_COLLECTIONS; i++) {
@@ -26,7 +26,7 @@ final class UsedHeap {
         return least;
     }
 
-    /** Collects garbage; over when the references that became free are handed out, for these may free more. */
+    /** Runs a collection and waits for reference processing, which can free more objects. */
     private static void collect() throws InterruptedException {
         ReferenceQueue<Object> freed = new ReferenceQueue<>();
         PhantomReference<Object> probe = new PhantomReference<>(new Object(), freed);

@@ -1,4 +1,4 @@
-/** Benchmarks: what speed and size the project promises, measured. Never shipped. */
+/** Benchmarks for the documented speed and memory use. They are not published. */
 @NullMarked
 package io.clusterjar.samples.bench;
 
