@@ -27,12 +27,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What an application does with its client while its cluster has trouble, over TCP and with one client object from
- * beginning to end. A sub-class says with which client.
+ * Runs one client instance over TCP through failovers, partitions and slot migrations. Subclasses supply the client
+ * library.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 abstract class ClientStory {
-    /** How long an application tries again before it gives up, in real time. */
+    /** The time for which operations are retried, in real time. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final long BETWEEN_ATTEMPTS_NS = 5_000_000;
@@ -41,31 +41,28 @@ abstract class ClientStory {
     private EmbeddedCluster cluster;
     private Client client;
 
-    /** What the stories need of a client. */
+    /** The operations that the scenarios need from a client library. */
     interface Client extends AutoCloseable {
-        /** Writes through the cluster; throws what the client throws. */
         void set(String key, String value);
 
-        /** Reads through the cluster. */
         String get(String key);
 
-        /** Sends a command to one node, on a connection of the client. */
+        /** Sends a command to one node, bypassing slot routing. */
         void send(ClusterNode node, String... words);
 
-        /** The keys that one node holds of a slot. */
         List<String> keysInSlot(ClusterNode node, int slot);
 
         @Override
         void close();
     }
 
-    /** Makes the client that knows one address of the cluster. */
+    /** Creates a client with one seed node. */
     abstract Client connect(String host, int port);
 
-    /** The client's artifact, which the build says the version of in {@code clusterjar.test.ARTIFACT}. */
+    /** Returns the client's artifact ID. The build sets {@code clusterjar.test.ARTIFACT} to the expected version. */
     abstract String artifact();
 
-    /** A class out of that artifact. */
+    /** Returns any class from that artifact. */
     abstract Class<?> typeOfClient();
 
     @BeforeEach
@@ -196,7 +193,7 @@ abstract class ClientStory {
         assertThat(target.keyCount()).isEqualTo(told.size());
     }
 
-    /** Writes old and new keys of the slot that moves, over and over; what the client was told. */
+    /** Writes existing and new keys of the migrating slot in a loop, and returns the acknowledged values. */
     private Map<String, String> writeUntil(AtomicBoolean done) {
         Map<String, String> told = new TreeMap<>();
         for (int i = 0; !done.get() || i < 100; i++) {
@@ -216,7 +213,7 @@ abstract class ClientStory {
         return told;
     }
 
-    /** Tries again, as applications do, until the client says that it is written. */
+    /** Retries the write until it is acknowledged, as an application would. */
     private void set(String key, String value) {
         patiently("SET " + key, any -> true, () -> {
             client.set(key, value);
@@ -224,7 +221,7 @@ abstract class ClientStory {
         });
     }
 
-    /** Done twice, each of the commands here does no more than once. */
+    /** Retries on a timeout, which is safe because these commands are idempotent. */
     private void send(ClusterNode node, String... words) {
         patiently(String.join(" ", words), ClientStory::isTimeOut, () -> {
             client.send(node, words);
@@ -250,7 +247,7 @@ abstract class ClientStory {
         }
     }
 
-    /** Whether a client has only waited too briefly, as happens on a busy machine: its time-outs are short. */
+    /** Returns true for a timeout. The clients' timeouts are short, so they can expire on a busy machine. */
     private static boolean isTimeOut(Throwable failure) {
         return failure.toString().matches("(?is).*timed? ?out.*")
                 || failure.getCause() != null && isTimeOut(failure.getCause())

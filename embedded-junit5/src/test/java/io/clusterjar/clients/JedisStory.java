@@ -14,8 +14,8 @@ import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.RedisProtocol;
 
-/** The stories with Jedis, which follows redirects and tries again by itself. */
-@SuppressWarnings("deprecation") // the class that most applications still use, and that all majors have
+/** Runs the scenarios with Jedis, which follows redirects and retries on its own. */
+@SuppressWarnings("deprecation") // JedisCluster is widely used and exists in every major version
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 abstract class JedisStory extends ClientStory {
     private static final int TIMEOUT_MS = 300;

@@ -20,10 +20,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The stories with Lettuce. It keeps commands for a dead node until their time-out, so that is short, and the topology
- * is asked for often.
+ * Runs the scenarios with Lettuce. It buffers commands for a dead node until they time out, so the timeout and the
+ * topology refresh period are short.
  */
-@SuppressWarnings("deprecation") // The newest have these triggers on by themselves, older ones need to be told.
+@SuppressWarnings("deprecation") // older versions need the adaptive refresh triggers enabled explicitly
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 abstract class LettuceStory extends ClientStory {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

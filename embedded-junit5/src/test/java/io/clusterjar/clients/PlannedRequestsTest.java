@@ -16,7 +16,7 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisException;
 import redis.clients.jedis.RedisClusterClient;
 
-/** What libraries do when the reply to a write is lost: some ask again, and the write is done twice. */
+/** How client libraries handle a lost reply to a write. Some retry, which executes the write twice. */
 @RedisCluster
 class PlannedRequestsTest {
     private static void plan(EmbeddedCluster cluster) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 
-/** Rate limiters as released: Bucket4j with both of its clients, and the script of Spring Cloud Gateway. */
+/** Runs unmodified rate limiters: Bucket4j with Lettuce and Jedis, and the Lua script of Spring Cloud Gateway. */
 class RateLimiterLibrariesTest {
     private static final Duration LIFE = Duration.ofMinutes(1);
 
@@ -36,7 +36,7 @@ class RateLimiterLibrariesTest {
     @BeforeEach
     void start() {
         cluster = EmbeddedCluster.builder().masters(3).start();
-        frozen = cluster.clock().freeze(); // permits come back when a test says so
+        frozen = cluster.clock().freeze(); // tokens are refilled only when the test advances the clock
     }
 
     @AfterEach
@@ -67,7 +67,7 @@ class RateLimiterLibrariesTest {
         }
     }
 
-    /** Three at once, one more each second; and a bucket that nobody asks for is forgotten. */
+    /** Checks a bucket with a capacity of three that refills one token per second, and expires when it is idle. */
     private void shouldRefill(ProxyManager<byte[]> buckets) {
         byte[] key = "visitor".getBytes(StandardCharsets.UTF_8);
         BucketConfiguration limit = BucketConfiguration.builder()
@@ -98,7 +98,7 @@ class RateLimiterLibrariesTest {
                         "redis://" + cluster.addresses().get(0));
                 StatefulRedisClusterConnection<String, String> connection = client.connect()) {
             String[] keys = {"request_rate_limiter.{ann}.tokens", "request_rate_limiter.{ann}.timestamp"};
-            String[] twoASecondAndThreeAtOnce = {"2", "3", "", "1"}; // the time is the server's
+            String[] twoASecondAndThreeAtOnce = {"2", "3", "", "1"}; // the empty argument selects the server's time
             for (long left = 2; left >= 0; left--) {
                 assertThat(this.<List<Long>>eval(connection, script, keys, twoASecondAndThreeAtOnce))
                         .containsExactly(1L, left);
@@ -119,7 +119,7 @@ class RateLimiterLibrariesTest {
         return connection.sync().eval(script, ScriptOutputType.MULTI, keys, values);
     }
 
-    /** The time of the cluster, for a library that counts by its own. */
+    /** Supplies the cluster's time to Bucket4j, which uses a client-side clock. */
     private record ClockOfCluster(EmbeddedCluster cluster) implements TimeMeter {
         @Override
         public long currentTimeNanos() {

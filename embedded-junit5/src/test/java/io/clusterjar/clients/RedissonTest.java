@@ -11,7 +11,7 @@ import org.redisson.config.ReadMode;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
-/** The stories with Redisson's buckets. A slot is moved from beside, with Jedis: it has no commands for that. */
+/** Runs the scenarios with Redisson buckets. Slots are migrated with Jedis, because Redisson has no API for that. */
 class RedissonTest extends ClientStory {
     private static final int TIMEOUT_MS = 500;
     private static final int SCAN_INTERVAL_MS = 100;
@@ -32,7 +32,7 @@ class RedissonTest extends ClientStory {
         config.setCodec(StringCodec.INSTANCE);
         config.useClusterServers()
                 .addNodeAddress("redis://" + host + ":" + port)
-                .setReadMode(ReadMode.MASTER) // replicas do not know that a key may be elsewhere already
+                .setReadMode(ReadMode.MASTER) // replicas do not know that a key has been migrated
                 .setScanInterval(SCAN_INTERVAL_MS)
                 .setMasterConnectionMinimumIdleSize(1)
                 .setSlaveConnectionMinimumIdleSize(1)

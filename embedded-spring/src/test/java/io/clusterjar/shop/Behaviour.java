@@ -26,7 +26,7 @@ import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 import org.springframework.data.redis.listener.Topic;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 
-/** What of Spring Data Redis works the same on a cluster and on one node, with every client. */
+/** Spring Data Redis features that work on both clusters and standalone nodes, with every client. */
 abstract class Behaviour {
     private static final long PATIENCE_SECONDS = 60;
 
@@ -81,7 +81,7 @@ abstract class Behaviour {
     @Test
     void shouldAskForAPriceAgainWhenItsEntryOfTheCacheIsOver() {
         String first = prices.of("book");
-        Awaitility.await().until(() -> redis.hasKey("prices::book")); // Lettuce need not wait for what is cached
+        Awaitility.await().until(() -> redis.hasKey("prices::book")); // Lettuce may write to the cache asynchronously
         assertThat(prices.of("book")).isEqualTo(first);
 
         clock.advance(ShopApplication.PRICES_LAST);
@@ -104,7 +104,7 @@ abstract class Behaviour {
         assertThat(heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("sold out");
     }
 
-    /** What comes of a topic when {@code event} happens, once the listener listens. */
+    /** Subscribes to the topic, runs {@code event} and returns a queue with the first message. */
     BlockingQueue<String> listen(Topic topic, Runnable event) throws Exception {
         BlockingQueue<String> heard = new LinkedBlockingQueue<>();
         RedisMessageListenerContainer container = new RedisMessageListenerContainer();
@@ -112,7 +112,7 @@ abstract class Behaviour {
         container.addMessageListener((message, pattern) -> heard.add(new String(message.getBody())), topic);
         container.setMaxSubscriptionRegistrationWaitingTime(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
         container.afterPropertiesSet();
-        container.start(); // returns when the subscription stands
+        container.start(); // returns when the subscription is active
         try {
             event.run();
             String first = heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -6,7 +6,7 @@ import org.springframework.data.redis.core.RedisHash;
 import org.springframework.data.redis.core.TimeToLive;
 import org.springframework.data.redis.core.index.Indexed;
 
-/** What a customer wants to buy, for a while. */
+/** A repository entity with a secondary index and a TTL. */
 @RedisHash("cart")
 record Cart(
         @Id String id,

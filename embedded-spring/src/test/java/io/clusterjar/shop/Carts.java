@@ -3,7 +3,7 @@ package io.clusterjar.shop;
 import java.util.List;
 import org.springframework.data.repository.CrudRepository;
 
-/** All carts. */
+/** The Spring Data repository for carts. */
 interface Carts extends CrudRepository<Cart, String> {
     List<Cart> findByOwner(String owner);
 }

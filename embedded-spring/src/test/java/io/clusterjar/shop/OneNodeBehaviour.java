@@ -10,7 +10,7 @@ import org.springframework.data.redis.core.RedisOperations;
 import org.springframework.data.redis.core.SessionCallback;
 import org.springframework.data.redis.listener.PatternTopic;
 
-/** What Spring offers without cluster mode only. */
+/** Spring Data Redis features that are not available in cluster mode. */
 abstract class OneNodeBehaviour extends Behaviour {
     @Test
     void shouldSendManyCommandsAtOnce() {
@@ -33,7 +33,7 @@ abstract class OneNodeBehaviour extends Behaviour {
         assertThat(replies).containsExactly(1L, 2L);
     }
 
-    @SuppressWarnings("unchecked") // keys are texts, whatever the types say
+    @SuppressWarnings("unchecked") // the keys are always strings
     private static SessionCallback<Object> counting() {
         return new SessionCallback<>() {
             @Override

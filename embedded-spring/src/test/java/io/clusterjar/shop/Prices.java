@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.stereotype.Component;
 
-/** Prices that are slow to find out. */
+/** A cached service. Every uncached call returns a different result. */
 @Component
 class Prices {
     private final AtomicInteger asked = new AtomicInteger();

@@ -8,7 +8,7 @@ import org.springframework.data.redis.cache.RedisCacheConfiguration;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** An application that uses of Spring Data Redis what most do: repositories, a cache, templates, listeners. */
+/** An application that uses the common Spring Data Redis features: repositories, a cache, templates and listeners. */
 @SpringBootApplication
 @EnableCaching
 class ShopApplication {

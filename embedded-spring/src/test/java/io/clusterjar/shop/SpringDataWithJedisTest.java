@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.springframework.boot.test.context.SpringBootTest;
 
-/** Spring Data Redis as applications use it, with Jedis. */
 @Tag("slow")
 class SpringDataWithJedisTest {
     private static final String CLIENT = "spring.data.redis.client-type=jedis";

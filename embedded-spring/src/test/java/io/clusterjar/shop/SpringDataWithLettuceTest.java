@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.springframework.boot.test.context.SpringBootTest;
 
-/** Spring Data Redis as applications use it, with Lettuce. */
 @Tag("once")
 @Tag("slow")
 class SpringDataWithLettuceTest {

@@ -18,7 +18,7 @@ import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.test.context.aot.TestContextAotGenerator;
 
-/** Contexts that are prepared when the tests are built, by {@code spring-boot:process-test-aot}. */
+/** Contexts that are processed at build time, as by {@code spring-boot:process-test-aot}. */
 class AheadOfTimeTest {
     @SpringBootTest(classes = SampleApplication.class)
     @EmbeddedRedisCluster(masters = 1)

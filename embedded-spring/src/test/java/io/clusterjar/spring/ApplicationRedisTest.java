@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** An application that is not under test and has its Redis inside. */
+/** Embedded Redis in a running application, outside any test context. */
 class ApplicationRedisTest {
     private static ConfigurableApplicationContext run(String... properties) {
         return new SpringApplicationBuilder(SampleApplication.class)
@@ -144,7 +144,7 @@ class ApplicationRedisTest {
         assertThat(LastWords.written).isEqualTo("done");
     }
 
-    /** Fails when the application is up, and has something to write down when that ends. */
+    /** Fails after start-up, and writes to Redis while the context closes. */
     static class LastWords implements ApplicationRunner, ApplicationListener<ContextClosedEvent> {
         static String written;
 

@@ -10,7 +10,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContextManager;
 
-/** Values that cannot be: said before anything starts, with the class, the annotation and the value. */
+/**
+ * Invalid attributes are rejected before anything starts. The message names the class, the annotation and the value.
+ */
 class BadValuesTest {
     static Stream<Arguments> badValues() {
         return Stream.of(

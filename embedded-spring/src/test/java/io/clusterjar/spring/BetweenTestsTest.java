@@ -22,7 +22,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestContextManager;
 
-/** What each test finds of the one before, and that the application's own client is ready for it. */
+/** The state that each test inherits from the previous one. The application's client must work after each clean-up. */
 class BetweenTestsTest {
     private static final String KEY = "cart:42";
     /** 1,000 take about a minute: {@code -Dclusterjar.test.methods=1000}. */
@@ -32,7 +32,7 @@ class BetweenTestsTest {
         return IntStream.rangeClosed(1, METHODS);
     }
 
-    /** As many methods as there are, each of which kills a master; no request may fail or wait. */
+    /** Every invocation crashes a master. No request of the next invocation may fail or block. */
     @Nested
     @SpringBootTest(classes = SampleApplication.class, properties = "spring.data.redis.timeout=20s")
     @EmbeddedRedisCluster(masters = 3, replicas = 1, betweenTests = BetweenTests.RESET)
@@ -52,7 +52,7 @@ class BetweenTestsTest {
             assertThat(redis.opsForValue().get(KEY)).isEqualTo("book");
 
             ClusterNode master = cluster.masterOf(KEY);
-            assertThat(master.index()).isLessThan(3); // the masters of the start
+            assertThat(master.index()).isLessThan(3); // one of the initial masters
             master.crash();
             cluster.await().fastForward().masterOf(KEY).isNot(master);
         }
@@ -163,7 +163,7 @@ class BetweenTestsTest {
             manager.beforeTestMethod(instance, Guest.class.getDeclaredMethod("test"));
 
             assertThat(theirs.initialMaster().execute("GET", KEY)).isEqualTo("theirs");
-            manager.afterTestClass(); // closes the context before these servers
+            manager.afterTestClass(); // closes the context before the external server
         }
     }
 }

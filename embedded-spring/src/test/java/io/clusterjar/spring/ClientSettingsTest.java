@@ -18,7 +18,9 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** The application's own settings stand before gentle ones; only where Redis is, is ours to say. */
+/**
+ * The application's settings take precedence over {@code GENTLE} defaults. Only the connection details are overridden.
+ */
 @SpringBootTest(
         classes = SampleApplication.class,
         properties = {

@@ -21,8 +21,9 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextManager;
 
 /**
- * What six nodes add to the start of contexts, and a reset to a test. It says something only where nothing else runs, so
- * it is run by name: {@code mvn -B test -pl embedded-spring -am -Dtest=ContextCost -Dsurefire.failIfNoSpecifiedTests=false}.
+ * Measures what six nodes add to context start-up, and what a reset adds to a test. It needs an idle machine, so it
+ * runs only by name: {@code mvn -B test -pl embedded-spring -am -Dtest=ContextCost
+ * -Dsurefire.failIfNoSpecifiedTests=false}.
  */
 class ContextCost {
     private static final int JVMS = 11;
@@ -59,7 +60,7 @@ class ContextCost {
         assertThat(reset).isLessThan(5);
     }
 
-    /** By turns with and without, for a machine may be slower at one time than at another. */
+    /** Alternates between runs with and without a cluster, because machine load varies over time. */
     private static double moreForAFirstContext() throws IOException {
         double[] with = new double[JVMS];
         double[] without = new double[JVMS];
@@ -83,7 +84,7 @@ class ContextCost {
         return all[all.length / 2];
     }
 
-    /** Measured by a JVM that has done nothing before. */
+    /** Measures context start-up in a new JVM. */
     private static double ofAFirstContext(Class<?> testClass) throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -99,7 +100,7 @@ class ContextCost {
                 printed.substring(printed.lastIndexOf(FirstContext.TOOK) + FirstContext.TOOK.length()));
     }
 
-    /** Prints after how many milliseconds the context of a test class is there, as JUnit would ask for it. */
+    /** Loads the context of a test class as JUnit would, and prints the elapsed milliseconds. */
     static final class FirstContext {
         static final String TOOK = "took ";
 
@@ -111,7 +112,7 @@ class ContextCost {
         }
     }
 
-    /** All that is done for a context before it is refreshed. */
+    /** Measures the context customizer, which runs before the refresh. */
     private static double ofANextContext() {
         try (GenericApplicationContext context = new GenericApplicationContext()) {
             long beganNs = System.nanoTime();
@@ -125,7 +126,7 @@ class ContextCost {
         }
     }
 
-    /** Each after a test that has written a little. */
+    /** Returns a measurement of one reset after a small write. */
     private static Callable<Double> resets() throws Exception {
         TestContextManager manager = new TestContextManager(WithCluster.class);
         WithCluster instance = new WithCluster();

@@ -19,7 +19,7 @@ import org.springframework.test.context.ContextHierarchy;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.support.AnnotationConfigContextLoader;
 
-/** Which test classes share a context and its cluster, and when the cluster ends. */
+/** Which test classes share a context and its cluster, and when the cluster is closed. */
 class ContextSharingTest {
     private static ApplicationContext contextOf(Class<?> testClass) {
         return new TestContextManager(testClass).getTestContext().getApplicationContext();

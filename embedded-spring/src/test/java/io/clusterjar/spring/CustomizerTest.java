@@ -12,7 +12,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.TestContextManager;
 
-/** What a customizer says reaches the nodes, and the application too. */
+/** Customizer settings reach both the nodes and the application. */
 @SpringBootTest(classes = SampleApplication.class)
 @EmbeddedRedisCluster(masters = 1, config = "hz=20", customizer = CustomizerTest.Secret.class)
 class CustomizerTest {

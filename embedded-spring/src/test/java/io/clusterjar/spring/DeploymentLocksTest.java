@@ -10,9 +10,9 @@ import org.junit.jupiter.api.parallel.ResourceLocksProvider.Lock;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.springframework.test.context.ContextConfiguration;
 
-/** Which classes JUnit may run at once. */
+/** The resource locks that decide which classes JUnit may run concurrently. */
 class DeploymentLocksTest {
-    /** As JUnit finds them. */
+    /** Finds the lock through the annotation, as JUnit does. */
     private static Lock lockOf(Class<?> testClass) {
         assertThat(AnnotationSupport.findRepeatableAnnotations(testClass, ResourceLock.class))
                 .flatExtracting(lock -> Set.of(lock.providers()))

@@ -16,7 +16,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestContextManager;
 
-/** What a failed test tells of its cluster, and of a client that nobody has prepared for fail-overs. */
+/** The report of a failed test: the cluster state, and advice for a client that is not configured for failovers. */
 class FailedTestListenerTest {
     private static final String REFRESH = "spring.data.redis.lettuce.cluster.refresh.adaptive";
 
@@ -42,7 +42,7 @@ class FailedTestListenerTest {
     @DirtiesContext
     static class Prepared extends Case {}
 
-    /** What hangs on a failure of a test of that class, after a fail-over if wanted. */
+    /** Fails a test of the instance's class, optionally after a failover, and returns the attached report. */
     private static String told(Case instance, boolean afterFailover) throws Exception {
         TestContextManager manager = new TestContextManager(instance.getClass());
         Method test = Case.class.getDeclaredMethod("test");
@@ -81,7 +81,7 @@ class FailedTestListenerTest {
                         "spring.data.redis.timeout is not set",
                         "clientDefaults = GENTLE",
                         Unprepared.class.getName());
-        // Lettuce 6 looks for new masters only when it is told to; Lettuce 7, which Boot 4 brings, does by itself.
+        // Lettuce 6 needs adaptive refresh enabled. Lettuce 7, used by Boot 4, enables it by default.
         assertThat(told.contains(REFRESH))
                 .isEqualTo(ClusterTopologyRefreshOptions.DEFAULT_ADAPTIVE_REFRESH_TRIGGERS.isEmpty());
         assertThat(instance.environment.containsProperty("spring.data.redis.timeout"))

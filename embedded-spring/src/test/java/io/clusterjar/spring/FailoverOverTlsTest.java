@@ -7,7 +7,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.test.context.SpringBootTest;
 
-/** The same by TLS, with an application that has an SSL bundle of its own for production. */
+/** Runs the failover test over TLS, in an application that configures its own SSL bundle for production. */
 @SpringBootTest(
         classes = SampleApplication.class,
         properties = {"spring.data.redis.ssl.bundle=production", "spring.data.redis.ssl.enabled=true"})

@@ -13,7 +13,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** An application with Spring Boot's own template, as its users have it, through the loss of a master. */
+/** Runs Spring Boot's auto-configured template through a master crash. */
 @SpringBootTest(classes = SampleApplication.class)
 @EmbeddedRedisCluster(masters = 3, replicas = 1, clientDefaults = ClientDefaults.GENTLE)
 class FailoverTest {
@@ -41,7 +41,7 @@ class FailoverTest {
         assertThat(elected.execute("GET", KEY)).isEqualTo("book and pen");
     }
 
-    /** Tries again as an application does. */
+    /** Retries on data access errors, as an application would. */
     private static <T> T retrying(Supplier<T> operation) {
         return Awaitility.await()
                 .atMost(PATIENCE)

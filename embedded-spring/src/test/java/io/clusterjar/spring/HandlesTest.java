@@ -18,7 +18,7 @@ import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDeta
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** What a test can have injected, and that it is all of one cluster, which obeys every attribute. */
+/** The injectable beans all belong to one cluster, which is configured from the annotation's attributes. */
 @SpringBootTest(classes = SampleApplication.class, properties = "shop.redis=${spring.data.redis.cluster.nodes}")
 @EmbeddedRedisCluster(
         masters = 3,

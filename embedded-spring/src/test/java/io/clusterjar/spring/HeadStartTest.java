@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The first deployment of a JVM, which is begun before its context. */
+/** The first deployment of a JVM starts concurrently with its context. */
 class HeadStartTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 

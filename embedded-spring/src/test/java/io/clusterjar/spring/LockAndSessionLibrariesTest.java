@@ -28,7 +28,7 @@ import org.springframework.session.Session;
 import org.springframework.session.data.redis.RedisIndexedSessionRepository;
 import org.springframework.session.events.SessionExpiredEvent;
 
-/** Locks and sessions of the libraries that Spring applications use, as released. */
+/** Runs unmodified Spring Integration locks, ShedLock and Spring Session. */
 class LockAndSessionLibrariesTest {
     private EmbeddedRedis redis;
     private LettuceConnectionFactory connections;
@@ -78,7 +78,7 @@ class LockAndSessionLibrariesTest {
         lock.orElseThrow().unlock();
         assertThat(provider.lock(nightly)).isPresent();
 
-        redis.clock().advance(Duration.ofMinutes(11)); // who had it died
+        redis.clock().advance(Duration.ofMinutes(11)); // the holder never unlocks, as if it had crashed
 
         assertThat(provider.lock(nightly)).isPresent();
     }

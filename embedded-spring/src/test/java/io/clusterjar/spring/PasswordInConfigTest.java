@@ -9,10 +9,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/**
- * A password that is said as Redis' own parameter, in other letters than Redis': the application is told it all the
- * same.
- */
+/** A password that is set as {@code requirepass}, in any letter case, is published to the application. */
 @SpringBootTest(classes = SampleApplication.class)
 @EmbeddedRedisCluster(replicas = 1, config = "RequirePass = secret")
 class PasswordInConfigTest {

@@ -2,6 +2,6 @@ package io.clusterjar.spring;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** The least application: what Spring Boot makes of the class path. */
+/** A minimal application with only auto-configuration. */
 @SpringBootApplication
 class SampleApplication {}

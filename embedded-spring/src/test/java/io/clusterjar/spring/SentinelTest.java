@@ -16,7 +16,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** An application whose master is known to sentinels, through the loss of that master. */
+/** Runs an application that uses Sentinel through master crashes and sentinel faults. */
 @SpringBootTest(
         classes = SampleApplication.class,
         properties = {"spring.data.redis.timeout=2s", "spring.data.redis.sentinel.username=production"})
@@ -63,7 +63,7 @@ class SentinelTest {
         deployment.await().fastForward().converged();
         ClusterNode master = deployment.masterNamed("orders");
         for (int i = 0; i < 3; i++) {
-            deployment.network().isolate(master, Cut.RESET).close(); // its link flaps
+            deployment.network().isolate(master, Cut.RESET).close(); // the link flaps
             deployment.clock().advance(Duration.ofSeconds(1));
         }
         write("after flaps");

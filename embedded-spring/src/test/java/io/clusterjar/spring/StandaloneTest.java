@@ -9,7 +9,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Standalone Redis below an application whose own settings point elsewhere: over TLS, to a cluster, and to sentinels. */
+/** A standalone deployment overrides the application's own TLS, cluster and Sentinel settings. */
 @SpringBootTest(
         classes = SampleApplication.class,
         properties = {

@@ -26,11 +26,11 @@ import org.springframework.test.context.ContextHierarchy;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.support.AnnotationConfigContextLoader;
 
-/** When connections are made anew between tests, and where faults are looked for that a test has left. */
+/** When connections are reset between tests, and which deployment is checked for leftover faults. */
 class TurnoverTest {
     private static final String KEY = "cart:42";
 
-    /** What the application's requests share. */
+    /** Returns the shared native connection. */
     private static Object connection(RedisConnectionFactory factory) {
         try (RedisConnection connection = factory.getConnection()) {
             return connection.getNativeConnection();
@@ -110,7 +110,7 @@ class TurnoverTest {
         EmbeddedCluster cluster;
     }
 
-    /** A deployment that the test has made itself, beside the one of its annotation. */
+    /** Adds a second deployment, besides the one from the annotation. */
     static class OneMore {
         @Bean
         EmbeddedRedis sessions() {
@@ -132,7 +132,7 @@ class TurnoverTest {
         assertThat(manager.getTestContext().hasApplicationContext()).isFalse();
     }
 
-    /** Each of them kills the master. */
+    /** Every repetition crashes the master. */
     @Nested
     @SpringBootTest(classes = SampleApplication.class, properties = "spring.data.redis.timeout=20s")
     @EmbeddedRedisSentinel(betweenTests = BetweenTests.RESET)

@@ -13,7 +13,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.test.context.TestContextManager;
 
-/** A pool that does not look at its connections before it lends them. */
+/** Clean-up between tests with a Jedis pool, which does not validate connections on borrow. */
 class TurnoverWithJedisTest {
     private static final String KEY = "cart:42";
 

@@ -8,7 +8,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** An application that comes in as a user, as its own properties say. */
+/** An application authenticates as the ACL user from its own properties. */
 @SpringBootTest(
         classes = SampleApplication.class,
         properties = {"spring.data.redis.username=app", "spring.data.redis.password=secret"})

@@ -14,8 +14,8 @@ import org.redisson.api.RFencedLock;
 import org.redisson.api.RLock;
 import org.redisson.api.RReadWriteLock;
 
-/** Locks keep others out, and let them in when they are given back or their time is over. */
-@SuppressWarnings({"try", "LockNotBeforeTry"}) // a fault ends with its block, and a lock where the test wants it
+/** Tests of Redisson's locks: mutual exclusion, release and lease expiry. */
+@SuppressWarnings({"try", "LockNotBeforeTry"}) // faults are scoped by try; the tests unlock explicitly
 interface LocksOfRedisson extends RedissonStage {
     @Test
     default void shouldFreeALockWhenItsLeaseIsOver() {
@@ -37,7 +37,7 @@ interface LocksOfRedisson extends RedissonStage {
     default void shouldKeepALockWithoutLeaseAliveByItsWatchdog() {
         RLock lock = redisson().getLock("watchdog");
         long full = redisson().getConfig().getLockWatchdogTimeout();
-        try (Fault frozen = redis().clock().freeze()) { // so that no pause of this JVM ends the lock
+        try (Fault frozen = redis().clock().freeze()) { // prevents a JVM pause from expiring the lock
             lock.lock();
             for (int renewal = 0; renewal < 2; renewal++) {
                 redis().clock().advance(Duration.ofMillis(full - 1));
@@ -107,7 +107,7 @@ interface LocksOfRedisson extends RedissonStage {
 
         lock.writeLock().lock(1, TimeUnit.HOURS);
         assertThat(othersGet(lock.readLock())).isFalse();
-        lock.readLock().lock(1, TimeUnit.HOURS); // who writes may read
+        lock.readLock().lock(1, TimeUnit.HOURS); // the writer may also read
         lock.writeLock().unlock();
         assertThat(othersGet(lock.writeLock())).isFalse();
         lock.readLock().unlock();
@@ -155,12 +155,11 @@ interface LocksOfRedisson extends RedissonStage {
         lock.forceUnlock();
     }
 
-    /** Whether another thread gets a lock at once. */
     private boolean othersGet(RLock lock) {
         return elsewhere(() -> lock.tryLock());
     }
 
-    /** How many connections listen on a channel, be it a shard's or not. */
+    /** Counts the subscribers of both the ordinary and the shard channel. */
     private long subscribers(String channel) {
         return redisson().getTopic(channel).countSubscribers()
                 + redisson().getShardedTopic(channel).countSubscribers();

@@ -20,14 +20,18 @@ import org.redisson.client.codec.IntegerCodec;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.codec.CompositeCodec;
 
-/** Maps and caches. Redisson dates entries by its own clock, so short lives pass in real time. */
+/**
+ * Tests of Redisson's maps and caches. Redisson expires entries by the client's clock, so short TTLs elapse in real
+ * time.
+ */
 interface MapsOfRedisson extends RedissonStage {
     @Test
     default void shouldChangeAnEntryOfAMapOnlyWhenItIsAsExpected() {
         RMap<String, Integer> map = redisson()
                 .getMap(
                         "map",
-                        new CompositeCodec(StringCodec.INSTANCE, IntegerCodec.INSTANCE)); // Redis counts in text only
+                        // Redis can increment only decimal strings
+                        new CompositeCodec(StringCodec.INSTANCE, IntegerCodec.INSTANCE));
         assertThat(map.putIfAbsent("a", 1)).isNull();
         assertThat(map.putIfAbsent("a", 2)).isEqualTo(1);
         assertThat(map.replace("a", 2, 3)).isFalse();
@@ -46,7 +50,7 @@ interface MapsOfRedisson extends RedissonStage {
         cache.put("short", "lived", 50, TimeUnit.MILLISECONDS);
 
         redis().await().until("the short life is over", () -> !cache.containsKey("short"));
-        assertThat(cache.containsKey("idle")).isFalse(); // it began earlier, and to ask for it would have kept it
+        assertThat(cache.containsKey("idle")).isFalse(); // it was written earlier; polling it would reset its idle time
 
         assertThat(cache.readAllMap()).isEqualTo(Map.of("long", "lived"));
         assertThat(cache.remainTimeToLive("long")).isBetween(1L, 3_600_000L);
@@ -91,7 +95,7 @@ interface MapsOfRedisson extends RedissonStage {
         assertThat(set.add("long", 1, TimeUnit.HOURS)).isFalse();
         assertThat(set.add("short", 50, TimeUnit.MILLISECONDS)).isTrue();
 
-        // within the last millisecond Redisson says that it does not contain it, and reads it all the same
+        // In the last millisecond of the TTL, contains() is already false but readAll() still returns the member.
         redis().await().until("the short life is over", () -> set.readAll().size() == 1);
 
         assertThat(set.contains("short")).isFalse();

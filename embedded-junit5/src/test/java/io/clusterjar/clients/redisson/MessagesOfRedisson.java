@@ -16,7 +16,7 @@ import org.redisson.api.stream.StreamCreateGroupArgs;
 import org.redisson.api.stream.StreamMessageId;
 import org.redisson.api.stream.StreamReadGroupArgs;
 
-/** Messages: to who listens now, to who reads later, and to one of many. */
+/** Tests of Redisson's topics, reliable topics and stream consumer groups. */
 interface MessagesOfRedisson extends RedissonStage {
     @Test
     default void shouldTellAllWhoListenToATopic() {
@@ -45,7 +45,7 @@ interface MessagesOfRedisson extends RedissonStage {
         topic.addListener(String.class, (channel, message) -> second.add(message));
 
         assertThat(topic.publish("one")).isEqualTo(1);
-        redis().clock().advance(Duration.ofMillis(1)); // Redisson never trims two of one and the same millisecond
+        redis().clock().advance(Duration.ofMillis(1)); // Redisson does not trim entries that share a millisecond
         topic.publish("two");
 
         redis().await().until("both have read", () -> first.size() == 2 && second.size() == 2);

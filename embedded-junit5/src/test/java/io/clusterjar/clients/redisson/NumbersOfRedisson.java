@@ -24,7 +24,7 @@ import org.redisson.api.RSortedSet;
 import org.redisson.api.geo.GeoSearchArgs;
 import org.redisson.api.geo.GeoUnit;
 
-/** Counters, sets with an order, and what counts without keeping everything. */
+/** Tests of Redisson's counters, sets, sorted sets, geospatial indexes and probabilistic structures. */
 interface NumbersOfRedisson extends RedissonStage {
     @Test
     default void shouldCountWithoutLosingAnything() {
@@ -49,7 +49,7 @@ interface NumbersOfRedisson extends RedissonStage {
     default void shouldAddFractions() {
         RAtomicDouble number = redisson().getAtomicDouble("atomic-double");
         assertThat(number.addAndGet(0.1)).isEqualTo(0.1);
-        assertThat(number.addAndGet(0.2)).isEqualTo(0.3); // Redis counts with more digits than a double has
+        assertThat(number.addAndGet(0.2)).isEqualTo(0.3); // Redis adds with more precision than a double has
         assertThat(number.compareAndSet(0.3, -1.5)).isTrue();
         assertThat(number.decrementAndGet()).isEqualTo(-2.5);
     }
@@ -73,7 +73,7 @@ interface NumbersOfRedisson extends RedissonStage {
         for (int i = 0; i < 25; i++) {
             seen.add(ids.nextId());
         }
-        seen.add(redisson().getIdGenerator("ids").nextId()); // another generator takes a block of its own
+        seen.add(redisson().getIdGenerator("ids").nextId()); // another generator allocates its own block
         assertThat(seen).hasSize(26).allMatch(id -> id >= 100 && id < 140);
     }
 

@@ -17,8 +17,8 @@ import org.redisson.api.RPriorityBlockingQueue;
 import org.redisson.api.RPriorityQueue;
 import org.redisson.api.RRingBuffer;
 
-/** Lists and queues: who takes what, in which order, and who waits. */
-@SuppressWarnings("deprecation") // applications have them all the same
+/** Tests of Redisson's lists and queues. */
+@SuppressWarnings("deprecation") // applications still use these queues
 interface QueuesOfRedisson extends RedissonStage {
     @Test
     default void shouldHandAnElementToWhoWaitsForIt() throws InterruptedException {
@@ -86,7 +86,7 @@ interface QueuesOfRedisson extends RedissonStage {
     default void shouldHoldBackWhatIsDelayed() throws InterruptedException {
         RBlockingQueue<String> queue = redisson().getBlockingQueue("delayed");
         RDelayedQueue<String> delayed = redisson().getDelayedQueue(queue);
-        delayed.offer("soon", 50, TimeUnit.MILLISECONDS); // first: a late answer about an hour would undo its timer
+        delayed.offer("soon", 50, TimeUnit.MILLISECONDS); // first, or a late reply for the other would cancel its timer
         delayed.offer("in an hour", 1, TimeUnit.HOURS);
 
         assertThat(queue.take()).isEqualTo("soon");

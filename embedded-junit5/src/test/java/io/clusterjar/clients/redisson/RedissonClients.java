@@ -8,15 +8,15 @@ import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 import org.redisson.config.ReadMode;
 
-/** Clients as an application has them, whose watchdog looks after its locks three times in their life. */
+/** Creates Redisson clients. Their watchdog renews a lock three times per watchdog timeout. */
 final class RedissonClients {
     private static final int SCAN_INTERVAL_MS = 100;
-    /** Redisson does not ask twice what may have been done, so whoever is slow has to be waited for. */
+    /** A long timeout for busy machines, because Redisson does not retry a command that may have been executed. */
     private static final int TIMEOUT_MS = 30_000;
 
     private RedissonClients() {}
 
-    /** A client; {@code reads} says who answers in a cluster when nothing is written. */
+    /** Creates a client. {@code readMode} applies only to clusters. */
     static RedissonClient of(RedisDeployment redis, Duration lockLife, ReadMode reads) {
         Config config = new Config();
         config.setLockWatchdogTimeout(lockLife.toMillis());

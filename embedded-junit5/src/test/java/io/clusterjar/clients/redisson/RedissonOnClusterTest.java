@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Timeout;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.ReadMode;
 
-/** Redisson's objects on a cluster with a replica of each master. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 @Tag("once")

@@ -20,11 +20,8 @@ import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.ReadMode;
 
-/**
- * What replicas are to Redisson: they answer scripts that only read, and when the master of a lock dies, who holds it
- * holds it still.
- */
-@SuppressWarnings("try") // a fault ends with its block
+/** Redisson with replicas: they run read-only scripts, and a replicated lock survives a failover. */
+@SuppressWarnings("try") // faults are scoped by try
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 @Tag("once")
 @Tag("slow")
@@ -69,7 +66,7 @@ class RedissonReplicasTest implements RedissonStage {
     void shouldGoOnRenewingALockAfterAFailover() {
         RLock lock = redisson.getLock("watched");
         long full = redisson.getConfig().getLockWatchdogTimeout();
-        try (Fault frozen = cluster.clock().freeze()) { // only what the test lets pass of the lock's life passes
+        try (Fault frozen = cluster.clock().freeze()) { // the lock's TTL elapses only when the test advances the clock
             lock.lock();
 
             failOver("watched");
@@ -88,13 +85,13 @@ class RedissonReplicasTest implements RedissonStage {
         cluster.await().replicated();
         try (Fault late = cluster.network().isolate(cluster.masterOf("bits"), Cut.BLACKHOLE.on(Plane.REPLICATION))) {
             bits.set(100);
-            assertThat(bits.length()).isEqualTo(4); // a script, and the replica has not heard of the other bit
+            assertThat(bits.length()).isEqualTo(4); // runs as a script on the replica, which lacks the second bit
         }
         cluster.await().replicated();
         assertThat(bits.length()).isEqualTo(101);
     }
 
-    /** The master of a key dies with everything replicated, and its replica takes over. */
+    /** Waits for replication, crashes the master of the key and waits for the failover. */
     private void failOver(String key) {
         cluster.await().replicated();
         ClusterNode master = cluster.masterOf(key);
@@ -103,7 +100,7 @@ class RedissonReplicasTest implements RedissonStage {
         cluster.await().fastForward().clusterOk();
     }
 
-    /** Whether another thread gets a lock; the client may need some attempts until it knows the new master. */
+    /** Returns true if another thread acquires the lock. The client may need retries to find the new master. */
     private boolean othersGet(RLock lock) {
         return elsewhere(() -> lock.tryLock(0, 1, TimeUnit.MINUTES));
     }

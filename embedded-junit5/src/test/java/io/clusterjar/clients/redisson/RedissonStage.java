@@ -5,15 +5,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.redisson.api.RedissonClient;
 
-/** What the tests of Redisson's objects are played on: a deployment, and one client of it. */
+/** The deployment and client that the Redisson tests run against. */
 interface RedissonStage {
-    /** The client, which all tests of a class share. */
+    /** Returns the client, which the tests of a class may share. */
     RedissonClient redisson();
 
-    /** Where it is connected. */
     RedisDeployment redis();
 
-    /** Begins something in a thread of its own, which is somebody else to a lock. */
+    /** Starts a task on a new thread, which Redisson treats as a different lock owner. */
     static <T> FutureTask<T> begin(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         Thread thread = new Thread(task, "somebody-else");
@@ -22,7 +21,7 @@ interface RedissonStage {
         return task;
     }
 
-    /** Does something in a thread of its own, and waits for what comes out. */
+    /** Runs a task on a new thread and waits for its result. */
     default <T> T elsewhere(Callable<T> work) {
         return redis().await().resultOf(begin(work));
     }

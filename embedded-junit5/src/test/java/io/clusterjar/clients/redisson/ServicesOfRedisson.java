@@ -31,8 +31,8 @@ import org.redisson.api.condition.Conditions;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.ReadMode;
 
-/** What Redisson builds out of several objects: batches, transactions, objects with fields in Redis, work for others. */
-@SuppressWarnings({"deprecation", "FutureReturnValueIgnored"}) // applications call it; a batch answers as one
+/** Tests of Redisson's batches, transactions, live objects, remote services, executors and scripts. */
+@SuppressWarnings({"deprecation", "FutureReturnValueIgnored"}) // still in use; execute() returns the batch results
 interface ServicesOfRedisson extends RedissonStage {
     @Test
     default void shouldSendABatchAtOnce() {
@@ -130,8 +130,8 @@ interface ServicesOfRedisson extends RedissonStage {
     }
 
     /**
-     * Another application's client, for workers only. When they leave, their BLPOP is cancelled, which Redisson may send
-     * again all the same; whoever gets that connection next hears nothing for a minute.
+     * Creates a separate client for workers. When a worker stops, Redisson cancels its BLPOP but may resend it, which
+     * blocks the next user of that connection for a minute.
      */
     private RedissonClient server() {
         return RedissonClients.of(redis(), Duration.ofMinutes(1), ReadMode.MASTER);
@@ -148,7 +148,7 @@ interface ServicesOfRedisson extends RedissonStage {
                 .isEqualTo(42);
     }
 
-    /** An object whose fields are in Redis. */
+    /** A live object, whose fields are stored in Redis. */
     @REntity
     class Account {
         @RId
@@ -174,12 +174,11 @@ interface ServicesOfRedisson extends RedissonStage {
         }
     }
 
-    /** What is called from afar. */
+    /** The interface of the remote service. */
     interface Adding {
         int add(int a, int b);
     }
 
-    /** Who answers. */
     final class Adder implements Adding {
         @Override
         public int add(int a, int b) {
@@ -187,7 +186,7 @@ interface ServicesOfRedisson extends RedissonStage {
         }
     }
 
-    /** A task that travels through Redis. */
+    /** A task that is serialised through Redis. */
     record Length(String text) implements Callable<Integer>, Serializable {
         @Override
         public Integer call() {

@@ -12,8 +12,8 @@ import org.redisson.api.RRateLimiter;
 import org.redisson.api.RSemaphore;
 import org.redisson.api.RateType;
 
-/** Permits, latches and rates: how many may do something, and when. Leases and rates go by the client's own clock. */
-@SuppressWarnings("deprecation") // applications call it all the same
+/** Tests of Redisson's semaphores, latches and rate limiters. Leases and rates use the client's clock. */
+@SuppressWarnings("deprecation") // applications still use these methods
 interface SynchronizersOfRedisson extends RedissonStage {
     @Test
     default void shouldGiveOutNoMorePermitsThanThereAre() {
@@ -75,6 +75,6 @@ interface SynchronizersOfRedisson extends RedissonStage {
 
         limiter.setRate(RateType.OVERALL, 1, Duration.ofMillis(50));
         assertThat(limiter.tryAcquire(Duration.ofHours(1))).isTrue();
-        assertThat(limiter.tryAcquire(Duration.ofHours(1))).isTrue(); // waits for the next 50 ms
+        assertThat(limiter.tryAcquire(Duration.ofHours(1))).isTrue(); // waits for the next 50 ms interval
     }
 }

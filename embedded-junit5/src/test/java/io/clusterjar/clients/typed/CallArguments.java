@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Makes the arguments of one call out of the words and numbers of its line, by the types of the parameters. */
+/**
+ * Builds the arguments of a call from the words and numbers of its {@link CallTable} line, according to the parameter
+ * types.
+ */
 final class CallArguments {
     private final Map<String, Function<CallArguments, Object>> makers;
     private final List<String> words;
@@ -30,7 +33,7 @@ final class CallArguments {
     private int word;
     private int number;
 
-    /** Makers of what only the client has, by the simple name of the type. */
+    /** Factories for client-specific types, by simple type name. */
     static final class Makers {
         private final Map<String, Function<CallArguments, Object>> makers = new HashMap<>();
 
@@ -47,7 +50,6 @@ final class CallArguments {
         this.numbers = numbers;
     }
 
-    /** All of them, in their order. */
     Object[] all() throws ReflectiveOperationException {
         Type[] types = method.getGenericParameterTypes();
         Class<?>[] raw = method.getParameterTypes();
@@ -58,22 +60,20 @@ final class CallArguments {
         return arguments;
     }
 
-    /** What a listener among the arguments was told. */
+    /** Returns the values that listener arguments have received. */
     List<String> heard() {
         return heard;
     }
 
-    /** The name of the method that is called. */
     String method() {
         return method.getName();
     }
 
-    /** The type of the parameter that is made. */
+    /** Returns the type of the parameter that is being built. */
     Type type() {
         return type;
     }
 
-    /** The next word. */
     String word() {
         if (word == words.size()) {
             throw new AssertionError("the line has too few words: " + words);
@@ -81,14 +81,13 @@ final class CallArguments {
         return words.get(word++);
     }
 
-    /** The words that are left. */
     List<String> rest() {
         List<String> rest = words.subList(word, words.size());
         word = words.size();
         return rest;
     }
 
-    /** The next number, 1 when there is none left. */
+    /** Returns the next number, or 1 if none is left. */
     double number() {
         return number < numbers.size() ? Double.parseDouble(numbers.get(number++)) : 1;
     }
@@ -149,7 +148,7 @@ final class CallArguments {
         return raw == Date.class ? Date.from(Instant.ofEpochSecond((long) number())) : null;
     }
 
-    /** An array of what has a type of its own, or objects as they come: numbers where they look like some. */
+    /** Builds an array from the remaining words. In an {@code Object[]}, decimal fractions become doubles. */
     private Object array(Type type, Class<?> component) throws ReflectiveOperationException {
         if (component == Object.class && !(type instanceof GenericArrayType)) {
             return rest().stream().map(CallArguments::numberIfItIsOne).toArray();
@@ -191,7 +190,7 @@ final class CallArguments {
         return argument(type, type instanceof Class<?> raw ? raw : Object.class);
     }
 
-    /** A listener that keeps what it is told. */
+    /** Creates a listener that records its calls. */
     private Object listener(Class<?> type) {
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
             if (method.getDeclaringClass() == Object.class) {
@@ -204,7 +203,7 @@ final class CallArguments {
         });
     }
 
-    /** Options without any set. */
+    /** Creates an options object with default values. */
     private static Object made(Class<?> type) throws ReflectiveOperationException {
         for (Constructor<?> constructor : type.getConstructors()) {
             if (constructor.getParameterCount() == 0) {
@@ -218,7 +217,7 @@ final class CallArguments {
         return word.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Calls a method and throws what it throws. */
+    /** Invokes a method and unwraps its exception. */
     static Object call(Object target, Method method, Object[] arguments) throws Throwable {
         try {
             return method.invoke(target, arguments);

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * With what every method of a client's typed interfaces is called. As text it is a line a method, under a heading for
- * each interface that also says which commands come first:
+ * The arguments for every method of a client's typed interfaces. The text form has one line per method. Each interface
+ * has a heading, which also lists the setup commands:
  *
  * <pre>
  *   == HashCommands : HSET k f1 1 f2 2 | SET k2 x
@@ -28,15 +28,21 @@ import java.util.stream.Collectors;
  *   hset(String,Map)  : k f1 v1 f2 v2 &lt;- DEL k
  * </pre>
  *
- * <p>A line is for all methods of that name, or for the one with those parameters, which comes first. The words fill
- * the parameters that are text in their order; an array, a list or a map takes those that are left. After the stroke
- * stand the numbers, likewise in order; when they are used up, each is 1. After the arrow stand commands to send
- * before. A word {@code k} or {@code k2} is a key; all have one hash tag.
+ * <p>A line applies to all methods of that name; a line with parameter types takes precedence. The words fill the
+ * string parameters in order, and an array, list or map takes the remaining ones. The numbers follow the slash, also in
+ * order; missing numbers are 1. Additional setup commands follow the arrow. Words such as {@code k} and {@code k2} are
+ * keys, which all get the same hash tag.
  *
- * <p>Marks: {@code ~} the parts of the reply may come in any order; {@code ?} the reply cannot be compared;
- * {@code >8.0} the command, or what the method asks of it, came with that version, after ours; {@code <7.0} it went
- * with that version; {@code alone} the client or the server refuses it in a cluster, where it must fail; {@code own}
- * the client returns something of its own in a cluster; {@code new} it came with 7.2, an older server may fail.
+ * <p>Marks:
+ * <ul>
+ *   <li>{@code ~}: the reply is unordered.
+ *   <li>{@code ?}: the reply cannot be compared.
+ *   <li>{@code >8.0}: the command or option was added in that version, after 7.2.
+ *   <li>{@code <7.0}: it was removed in that version.
+ *   <li>{@code alone}: the call must fail in a cluster, in the client or in the server.
+ *   <li>{@code own}: in a cluster, the client computes its own result.
+ *   <li>{@code new}: it was added in 7.2, so an older server may fail.
+ * </ul>
  */
 final class CallTable {
     private static final String TAG = "{t}";
@@ -46,9 +52,9 @@ final class CallTable {
     private final Set<String> unused = new LinkedHashSet<>();
 
     /**
-     * How one method is called.
+     * One line of the table.
      *
-     * @param before commands to send first
+     * @param before the setup commands
      */
     record Line(List<List<String>> before, List<String> words, List<String> numbers, Set<String> marks) {
         boolean unordered() {
@@ -71,13 +77,13 @@ final class CallTable {
             return marks.contains("new");
         }
 
-        /** Whether Redis 7.2 knows nothing of it. */
+        /** Returns true if Redis 7.2 does not have the command or option. */
         boolean foreign() {
             return marks.stream().anyMatch(mark -> mark.startsWith(">") || mark.startsWith("<"));
         }
     }
 
-    /** Reads the resource of that name beside this class. */
+    /** Reads a resource from this package. */
     static CallTable read(String resource) {
         CallTable table = new CallTable();
         try (InputStream in = CallTable.class.getResourceAsStream(resource);
@@ -135,12 +141,12 @@ final class CallTable {
                 : Arrays.stream(text.strip().split(" +")).map(CallTable::word).toList();
     }
 
-    /** Keys get the hash tag, a pair of quotes is the empty text. */
+    /** Adds the hash tag to a key, and converts {@code ''} to the empty string. */
     private static String word(String word) {
         return word.matches("k\\d?\\*?") ? TAG + word : word.equals("''") ? "" : word;
     }
 
-    /** The line for a method, or null. */
+    /** Returns the line for a method, or null if there is none. */
     Line find(String heading, Method method) {
         for (String name : List.of(signature(method), method.getName())) {
             String full = heading + "." + name;
@@ -153,12 +159,14 @@ final class CallTable {
         return null;
     }
 
-    /** Lines that no method asked for. */
+    /** Returns the lines that matched no method. */
     Set<String> unused() {
         return unused;
     }
 
-    /** Name and types of parameters, without packages, bounds and bytes. */
+    /**
+     * Returns the name and simple parameter types, without type arguments and with {@code String} for {@code byte[]}.
+     */
     static String signature(Method method) {
         return method.getName()
                 + Arrays.stream(method.getGenericParameterTypes())

@@ -60,7 +60,7 @@ import redis.clients.jedis.params.ZParams;
 import redis.clients.jedis.params.ZRangeParams;
 import redis.clients.jedis.util.CompareCondition;
 
-/** All typed commands on data of Jedis, with text and with bytes. */
+/** Calls all of Jedis' typed data commands, in their string and binary forms. */
 @Tag("once")
 @Tag("slow")
 class JedisTypedCallsTest extends TypedCalls {
@@ -164,7 +164,7 @@ class JedisTypedCallsTest extends TypedCalls {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // the class that most applications still use
+    @SuppressWarnings("deprecation") // most applications still use JedisCluster
     Connected connect(boolean clustered, int protocol, int port) {
         DefaultJedisClientConfig config = DefaultJedisClientConfig.builder()
                 .timeoutMillis(TIMEOUT_MS)

@@ -64,7 +64,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
-/** All typed commands on data of Lettuce. */
+/** Calls all of Lettuce's typed data commands. */
 @Tag("once")
 @Tag("slow")
 class LettuceTypedCallsTest extends TypedCalls {
@@ -108,7 +108,7 @@ class LettuceTypedCallsTest extends TypedCalls {
         return makers;
     }
 
-    @SuppressWarnings("deprecation") // STRALGO, which no server of our version knows, is called too
+    @SuppressWarnings("deprecation") // includes STRALGO, which Redis 7.2 does not have
     private static void strings(CallArguments.Makers makers) {
         makers.add(BitFieldArgs.class, line -> new BitFieldArgs()
                         .get(BitFieldArgs.unsigned(8), 0)
@@ -169,7 +169,7 @@ class LettuceTypedCallsTest extends TypedCalls {
                         line -> GeoValue.just(GeoCoordinates.create(line.number(), line.number()), line.word()));
     }
 
-    /** A range of numbers, of ranks, of stream ids or of members, as the parameter's type wants it. */
+    /** Returns a range of scores, ranks, stream IDs or members, according to the parameter type. */
     private static Range<?> range(CallArguments line) {
         Type bound = ((ParameterizedType) line.type()).getActualTypeArguments()[0];
         if (bound == Long.class) {

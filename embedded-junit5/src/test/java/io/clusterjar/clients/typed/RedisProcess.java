@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** A real {@code redis-server} on the loopback, without persistence. */
+/** A {@code redis-server} process on loopback, without persistence. */
 final class RedisProcess implements AutoCloseable {
     private static final int START_ATTEMPTS = 5;
     private static final int START_TIMEOUT_MS = 30_000;
@@ -28,7 +28,7 @@ final class RedisProcess implements AutoCloseable {
         this.port = port;
     }
 
-    /** Returns true if a server is installed, or must be: then {@link #start} fails without one. */
+    /** Returns true if a server is installed or required. If it is required but missing, {@link #start} fails. */
     static boolean available() {
         if ("required".equals(System.getenv("CLUSTERJAR_TEST_SERVERS"))) {
             return true;
@@ -50,7 +50,7 @@ final class RedisProcess implements AutoCloseable {
         }
     }
 
-    /** Fails when somebody else has taken the port since it was free. */
+    /** Fails if another process binds the port between the probe and the start. */
     private static RedisProcess tryStart() throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Shows what a client returns as text, down to the fields of its own types, so that two results can be compared. */
+/**
+ * Formats a client's result as text, including the fields of client-specific types, so that two results can be
+ * compared.
+ */
 final class Shown {
     private static final int MAX_DEPTH = 8;
 
     private Shown() {}
 
-    /**
-     * {@code result} as text; with {@code sorted} the parts of lists are put in one order as those of sets and maps
-     * always are.
-     */
+    /** Formats {@code result}. Sets and maps are always sorted; lists only if {@code sorted} is true. */
     static String of(Object result, boolean sorted) {
         return show(result, sorted, 0);
     }

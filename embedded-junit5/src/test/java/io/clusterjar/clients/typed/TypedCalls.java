@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /**
- * Calls every method of a client's typed interfaces on a node alone and on a cluster, in both protocols. Each must
- * succeed, and return what it returns from a real server where there is one. {@link CallTable} says with which
+ * Calls every method of a client's typed interfaces on a standalone node and on a cluster, with RESP2 and RESP3. Each
+ * call must succeed and, if redis-server is installed, return the same result. {@link CallTable} supplies the
  * arguments.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TypedCalls {
     private static final String KEY = "{t}k";
-    /** Thousands of calls, each made once: a busy machine may hold up any of them. */
+    /** A long timeout, because none of the thousands of calls is retried and a busy machine can delay any of them. */
     static final int TIMEOUT_MS = 60_000;
 
     private EmbeddedCluster cluster;
@@ -37,7 +37,7 @@ abstract class TypedCalls {
     private EmbeddedRedis sink;
     private RedisProcess real;
 
-    /** A client, and a connection to the node that has all the keys. */
+    /** The client under test, and a direct connection to the node that owns the keys. */
     private record Target(Connected connected, Jedis direct) implements AutoCloseable {
         Object client() {
             return connected.client();
@@ -50,19 +50,18 @@ abstract class TypedCalls {
         }
     }
 
-    /** The object that has the client's methods, and what closes it. */
+    /** The object that implements the client's interfaces, and the action that closes it. */
     record Connected(Object client, Runnable close) {}
 
-    /** The heading in the table for each interface. */
+    /** Returns the table heading for each interface. */
     abstract Map<Class<?>, String> interfaces();
 
-    /** The resource with the table. */
+    /** Returns the resource name of the table. */
     abstract String table();
 
-    /** How the client's own types are made. */
+    /** Returns the factories for client-specific types. */
     abstract CallArguments.Makers makers();
 
-    /** A client of the server or the cluster behind {@code port}. */
     abstract Connected connect(boolean clustered, int protocol, int port);
 
     @BeforeAll
@@ -116,7 +115,7 @@ abstract class TypedCalls {
                 .toList();
     }
 
-    /** What is wrong with a call, or null. */
+    /** Runs a call and describes the mismatch, or returns null if there is none. */
     private String fault(Method method, CallTable.Line line, boolean clustered, Target ours, Target theirs) {
         Outcome outcome = run(method, line, ours);
         if (line.foreign()) {
@@ -140,9 +139,8 @@ abstract class TypedCalls {
                 : "differs\n    ours: " + outcome.text() + "\n    real: " + expected.text();
     }
 
-    /** What became of a call. */
     private record Outcome(String text, boolean failed) {
-        /** Whether the server said that it does not know such a command or option. */
+        /** Returns true if the server rejected the command or an option as unknown. */
         boolean unknown() {
             return failed && (text.contains("unknown command") || text.contains("syntax error"));
         }
