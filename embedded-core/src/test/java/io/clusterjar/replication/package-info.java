@@ -1,2 +1,0 @@
-/** Replication tests, in virtual time and against {@code redis-server}. */
-package io.clusterjar.replication;
